@@ -27,8 +27,7 @@ export function timeIn({ timeZone }: DraftContent, text: string, now = 0): numbe
  */
 export function isSent({ progress, slowest, poll }: DeskElection, draft: DraftContent, now: number): boolean {
   return (
-    slowest !== undefined ||
-    poll !== undefined ||
+    (slowest ?? poll) !== undefined ||
     (progress.isPublishing && timeIn(draft, draft.opensAt, now) > now)
   )
 }
@@ -91,7 +90,7 @@ export async function deleteDraft(
   groups: readonly string[],
 ): Promise<void> {
   await changeUnsent(desk.path, ({ election }) => election === uuid)
-  const others = (await readdir(path)).map((name) => join(path, name)).filter((file) => file !== draft.path)
+  const others = without((await readdir(path)).map((name) => join(path, name)), [draft.path])
   // The draft goes last, so that the clerk still finds it if a list of voters cannot be deleted.
   await deletePrivate([...groups.map((id) => new ElectionFolder(desk, id).path), ...others, path])
 }

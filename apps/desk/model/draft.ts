@@ -46,12 +46,20 @@ export function draftProblems(draft: DraftContent, now: number, genesis?: Genesi
     // Spare codes are a remedy that check numbers need.
     const spares = draft.spares ?? (hasCodes(draft) && !draft.corrects ? DEFAULT_TERMS.spares : 0)
     const content = checkContent({ ...draft, spares, questions: draft.questions.map(withoutLook) }, now, root)
-    for (const [i, question] of draft.questions.entries()) checkQuestion(question, i, root.at('questions', i))
+    for (const [i, question] of draft.questions.entries()) {
+      const field = root.at('questions', i)
+      if (question.answers?.length === 1) field.note('answers-few', { number: i + 1 })
+      if (question.document) checkLabel(question.document.name, field.at('document'))
+      checkStatements(answersOf(question), field.at('lists' in question ? 'lists' : 'answers'))
+    }
     if (outdatedTexts(draft).length > 0) root.at('translations').note('translation-outdated')
     if (draft.electorates) checkElectorates(groupNames(draft), root.at('electorates'))
     if (genesis) checkSigners(draft, genesis, root.at('electorates'))
     checkPapers(draft, root)
-    checkOptions(draft, root)
+    if (draft.closesAt && draft.latestClosing === draft.closesAt) root.at('latestClosing').note('latest-invalid')
+    checkLength(draft.paperPlace, CONTACT_LENGTH_MAX, root.at('paperPlace'))
+    // A corrected copy can stay as silent as its original.
+    if ((paperSetting(draft) ?? draft.corrects) === undefined) root.at('paper').note('paper-missing')
     if (content === undefined) return
 
     if (accessOf(draft) !== 'letters') checkWithoutLetters(content.provisions, root)
@@ -62,40 +70,30 @@ export function draftProblems(draft: DraftContent, now: number, genesis?: Genesi
   return read.ok ? [] : read.error.problems
 }
 
-function checkQuestion(question: DraftQuestion, i: number, field: DraftField): void {
-  if (question.answers?.length === 1) field.note('answers-few', { number: i + 1 })
-  if (question.document) checkLabel(question.document.name, field.at('document'))
-  checkStatements(answersOf(question), field.at('lists' in question ? 'lists' : 'answers'))
-}
 
-function checkOptions(draft: DraftContent, root: DraftField): void {
-  if (draft.closesAt !== '' && draft.latestClosing === draft.closesAt)
-    root.at('latestClosing').note('latest-invalid')
-  const count = (draft.paperPlace ?? '').length - CONTACT_LENGTH_MAX
-  if (count > 0) root.at('paperPlace').note('text-long', { count })
-  // A corrected copy can stay as silent as its original.
-  if (paperSetting(draft) === undefined && draft.corrects === undefined)
-    root.at('paper').note('paper-missing')
-}
 
 /** Whether a draft has rules but no eligible voters, although its roll will only have those who log in. */
 export function lacksEligible(draft: DraftContent): boolean {
   // Each ballot paper gets its own eligible voters when the draft is published.
-  if (draft.paperHeads !== undefined) return false
+  if (draft.paperHeads || accessOf(draft) === 'letters') return false
   const { rules } = finishedQuestions(draft)
-  return accessOf(draft) !== 'letters' && rules !== undefined && rules.eligible === undefined
+  return !!rules && !rules.eligible
 }
 
 /** Checks the name of an organiser or a document. */
 export function checkLabel(name: string, field: DraftField): void {
   if (!isPlainLine(name)) field.note('text-unprintable')
-  else if (name.length > MAX_LABEL_LENGTH) field.note('text-long', { count: name.length - MAX_LABEL_LENGTH })
+  else checkLength(name, MAX_LABEL_LENGTH, field)
+}
+
+function checkLength(text: string | undefined, max: number, field: DraftField): void {
+  const count = (text ?? '').length - max
+  if (count > 0) field.note('text-long', { count })
 }
 
 function checkStatements(answers: readonly DraftAnswer[], field: DraftField): void {
-  for (const [k, { statement = '', candidates = [] }] of answers.map(profileOf).entries()) {
-    const count = statement.length - MAX_STATEMENT_LENGTH
-    if (count > 0) field.at(k, 'statement').note('text-long', { count })
+  for (const [k, { statement, candidates = [] }] of answers.map(profileOf).entries()) {
+    checkLength(statement, MAX_STATEMENT_LENGTH, field.at(k, 'statement'))
     checkStatements(candidates, field.at(k, 'candidates'))
   }
 }
@@ -104,8 +102,8 @@ function checkStatements(answers: readonly DraftAnswer[], field: DraftField): vo
 function checkSigners(draft: DraftContent, genesis: Genesis, field: DraftField): void {
   if (countWhere(genesis.registrars, (registrar) => !isVacancy(registrar)) < 2) return
   for (const [i, name] of groupNames(draft).entries()) {
-    const { registrars, registrarThreshold } = { ...fieldsIn(draft), ...fieldsIn(draft.electorates![i]) }
-    if (Number(registrarThreshold) === 1 || (Array.isArray(registrars) && registrars.length === 1))
+    const { registrars, registrarThreshold } = fieldsIn({ ...draft, ...fieldsIn(draft.electorates![i]) })
+    if (Number(registrarThreshold) === 1 || listIn(registrars).length === 1)
       field.note('group-alone', { name })
   }
 }
@@ -162,12 +160,11 @@ export function translatableTexts(draft: DraftContent): readonly string[] {
   ])
   const names = listNames([draft, ...(draft.paperHeads ?? [])])
   const texts = [draft.organiser?.name, ...names, draft.description, ...ofQuestions]
-  return unique(texts.flatMap((text) => text || []))
+  return without(unique(compact(texts)), [''])
 }
 
 /** Returns the translated texts that the draft no longer has. */
 export function outdatedTexts(draft: DraftContent): readonly string[] {
-  const present = new Set(translatableTexts(draft))
   const originals = Object.values(draft.translations ?? {}).flatMap(Object.keys)
-  return without(unique(originals), present)
+  return without(unique(originals), translatableTexts(draft))
 }

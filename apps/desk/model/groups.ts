@@ -24,7 +24,7 @@ export async function fetchPublishedPoll(
   network: NetworkCache,
 ): Promise<string | undefined> {
   const { poll } = await groupsFile(folder).read()
-  return poll === '' ? undefined : (await readOutline(network, poll)).value?.id
+  return poll ? (await readOutline(network, poll)).value?.id : undefined
 }
 
 /**
@@ -33,7 +33,7 @@ export async function fetchPublishedPoll(
  */
 export async function loadSentGroups(folder: ElectionFolder): Promise<readonly string[]> {
   const { poll, elections } = await groupsFile(folder).read()
-  return poll === '' ? elections : [...elections, poll]
+  return poll ? [...elections, poll] : elections
 }
 
 /**
@@ -44,27 +44,28 @@ export async function createGroupFolders(
   desk: DeskFolder,
   folder: ElectionFolder,
   draft: DraftContent,
-  plan: PublicationPlan,
+  { papers, poll, content, elections }: PublicationPlan,
   publisher: string,
 ): Promise<void> {
-  const { papers, poll, content, elections } = plan
-  if (papers !== undefined) {
-    const series = new ElectionFolder(desk, papers.id)
-    await series.progress.set({ publisher })
-    await series.draft.change(() => ({ ...draft, uuid: papers.id }))
+  const createFolder = async (content: DraftContent): Promise<ElectionFolder> => {
+    const created = new ElectionFolder(desk, content.uuid)
+    await created.progress.set({ publisher })
+    await created.draft.change(() => content)
+    return created
+  }
+  if (papers) {
+    await createFolder({ ...draft, uuid: papers.id })
     await groupsFile(folder).set({ poll: papers.id })
   }
 
-  if (poll === undefined) return
+  if (!poll) return
   const { electorates: _, ...common } = draft
   const proofreader = await loadProofreader(folder)
   for (const { uuid, name } of content.drafts) {
-    const group = new ElectionFolder(desk, uuid)
-    await group.progress.set({ publisher })
-    await group.draft.change(() => ({ ...common, uuid, name }))
+    const group = await createFolder({ ...common, uuid, name })
     await saveProofreader(group, proofreader)
     await copyLetters([folder], group)
   }
 
-  await groupsFile(folder).set({ poll: poll.id, elections: [...elections] })
+  await groupsFile(folder).set({ poll: poll.id, elections })
 }

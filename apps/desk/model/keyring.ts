@@ -42,16 +42,15 @@ export class Keyring {
 
   /** Returns the key of an office; undefined if it is locked. The keys of a practice are never locked. */
   async key(office: DeskOffice): Promise<SigningKey | undefined> {
-    const isPractice = (await this.#folder.readGenesis())?.practice === true
-    const openedKey = this.until === undefined ? undefined : this.#open.get(office)?.privateKey
-    const privateKey = isPractice ? await openKey(this.#folder, office, '') : openedKey
+    const isPractice = (await this.#folder.readGenesis())?.practice
+    const privateKey = isPractice ? await openKey(this.#folder, office, '') : this.#openKey(office)
     return privateKey && { privateKey, publicKey: publicKeyOf(privateKey) }
   }
 
   /** Like {@link key}, but tries a passphrase on a locked key. It also opens the clerk's other key if it fits. */
   async unlock(office: DeskOffice, passphrase: string): Promise<SigningKey | undefined> {
     const key = await this.key(office)
-    if (key !== undefined || passphrase === '') return key
+    if (key || !passphrase) return key
 
     // The other key may be missing or damaged, which must not stop this signature.
     const others = without(OFFICES, [office]).map((second) =>
@@ -64,9 +63,9 @@ export class Keyring {
 
   /** Returns the key of the encrypted files of a kind; undefined if they are locked. */
   fileKey(kind: SecretKind): Uint8Array | undefined {
-    const open = this.until === undefined ? undefined : this.#open.get('registrar')
-    const [key = open] = this.#held
-    if (key !== undefined && officeOf(kind) === 'registrar') return deriveFileKey(key.privateKey, kind)
+    const [held] = this.#held
+    const privateKey = held?.privateKey ?? this.#openKey('registrar')
+    if (privateKey && officeOf(kind) === 'registrar') return deriveFileKey(privateKey, kind)
     return [this, ...this.#separate].map((keyring) => keyring.#lasting.get(kind)).find(Boolean)
   }
 
@@ -92,6 +91,10 @@ export class Keyring {
     this.edits.clear()
     clearReadCaches()
     for (const keyring of this.#separate) keyring.lock()
+  }
+
+  #openKey(office: DeskOffice): Uint8Array | undefined {
+    return this.until ? this.#open.get(office)?.privateKey : undefined
   }
 
   async #try(office: DeskOffice, passphrase: string): Promise<void> {

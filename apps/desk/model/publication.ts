@@ -51,26 +51,26 @@ export async function planDraft(
   let draft = unsaved ?? (await folder.draft.read())
   // The groups of a poll get their lists later.
   const needsList = accessOf(draft) !== 'letters' && draft.electorates === undefined
-  const { voters } = progress
+  const { voters, isPublishing, replaces } = progress
   const list =
     voters && (needsList || hasList(folder, voters))
       ? valueIn((await viewList(folder, voters)).list)
       : undefined
-  const listed = needsList ? list?.voters.map(({ weight }) => weight) : undefined
+  const listed = needsList && list ? weightsOf(list.voters) : undefined
   const listedScale = list?.weightScale ?? 1n
 
   // An interrupted publication must go on with the same draft.
-  const stated = wholeIn(draft.weightScale ?? 1)
-  const scale = list && stated ? findFinerScale(list.voters, BigInt(stated)) : undefined
-  if (scale && !progress.isPublishing) draft = { ...draft, weightScale: Number(scale) }
-  if (listed && lacksEligible(draft) && !progress.isPublishing)
-    draft = { ...draft, eligible: eligibleOn(listed, listedScale) }
-  if (draft.paperHeads && !progress.isPublishing)
-    draft = withPaperEligible(draft, needsList ? list : undefined)
+  if (!isPublishing) {
+    const stated = wholeIn(draft.weightScale ?? 1)
+    const scale = list && stated && findFinerScale(list.voters, BigInt(stated))
+    if (scale) draft = { ...draft, weightScale: Number(scale) }
+    if (listed && lacksEligible(draft)) draft = { ...draft, eligible: eligibleOn(listed, listedScale) }
+    if (draft.paperHeads) draft = withPaperEligible(draft, listed && list)
+  }
 
   // A correction has the name of the elections that it replaces, and an interrupted run has published some.
-  const isNew = (draft.corrects ?? progress.replaces) === undefined && !progress.isPublishing
-  const isListChecked = isNew || (draft.paperHeads !== undefined && !progress.isPublishing)
+  const isNew = !(draft.corrects ?? replaces) && !isPublishing
+  const isListChecked = isNew || (draft.paperHeads && !isPublishing)
   const liveElections = isNew ? (await desk.network!.elections()).value : undefined
   const context = {
     ...(await planContext(desk, draft, folder.path)),
@@ -98,9 +98,9 @@ function withPaperEligible(draft: DraftContent, list: VoterList | undefined): Dr
     // The list does not say who will choose a paper.
     if (!list || !starts.includes(i) || column === CHOOSERS.column) return head
     if (finishedQuestions({ ...draft, questions }).rules === undefined) return head
-    const audiences = [column === '' ? null : { column, values }]
+    const audiences = [column ? { column, values } : null]
     const [places = []] = allot({ kind: 'papers', name, nonce: '', papers: [name], audiences }, list).places
-    const weights = itemsAt(list.voters, places).map(({ weight }) => weight)
+    const weights = weightsOf(itemsAt(list.voters, places))
     return weights.length === 0 ? head : { ...head, eligible: eligibleOn(weights, list.weightScale) }
   })
   return { ...draft, paperHeads }
@@ -131,8 +131,8 @@ export async function beginSending(
   const { poll: earlier } = await groupsFile(folder).read()
   const series = plan.papers && folderOf(desk, plan.papers.id)
   // An earlier attempt with other ballot papers has left the list of voters in their folder.
-  const abandoned = earlier === '' || earlier === series?.uuid ? undefined : folderOf(desk, earlier)
-  if (abandoned?.hasDraft) await deleteLists(abandoned)
+  const abandoned = earlier && earlier !== series?.uuid && folderOf(desk, earlier)
+  if (abandoned && abandoned.hasDraft) await deleteLists(abandoned)
 
   await createGroupFolders(desk.folder, folder, draft, plan, publisher)
   await folder.progress.set({ isPublishing: true, publisher })

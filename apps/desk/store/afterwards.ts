@@ -77,8 +77,7 @@ export function isCurrent({ record: recount, calls = 0 }: ClosingSteps, member: 
 export async function isRecounted(desk: DeskFolder, members: readonly Member[]): Promise<boolean> {
   for (const member of members) {
     if (!member.isCounted || member.isDisposed) continue
-    const after = await loadAfterwards(new ElectionFolder(desk, member.uuid))
-    if (!isCurrent(after, member)) return false
+    if (!isCurrent(await loadAfterwards(new ElectionFolder(desk, member.uuid)), member)) return false
   }
   return true
 }

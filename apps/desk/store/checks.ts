@@ -7,17 +7,15 @@ import type { DraftContent } from './draft.ts'
 import type { ElectionFolder } from './election.ts'
 import { electionFile, fileSchema, STRING_OR_EMPTY, versionOf } from './json-file.ts'
 
-const CHECKS = fileSchema({
+const checksFile = electionFile('checks.json', fileSchema({
   /** The hash of the draft's name, questions and rules at the last trial; empty if there was none. */
   tried: STRING_OR_EMPTY,
   proofreader: STRING_OR_EMPTY,
-})
-
-const checksFile = electionFile('checks.json', CHECKS)
+}))
 
 /** Returns the version of a draft's texts. Dates are left out, so they can change without a new trial. */
 function hashTexts({ name, description, questions, quorum }: DraftContent): string {
-  return versionOf([name, description, questions, ...(quorum === undefined ? [] : [quorum])])
+  return versionOf(without([name, description, questions, quorum], [undefined]))
 }
 
 /** Whether people have tried the draft as it is now. */

@@ -54,26 +54,19 @@ export async function carryOrganiser(
 
 /** Copies all files of a draft, and returns the draft with their new paths. */
 export async function carryFiles(draft: DraftContent, route: Route): Promise<DraftContent> {
-  const questions: DraftQuestion[] = []
-  for (const question of draft.questions) {
-    const answers = await carryPictures(answersOf(question), route)
-    const document = question.document && {
-      ...question.document,
-      file: await carryFile(question.document.file, route),
-    }
-    questions.push({ ...withAnswers(question, answers), ...(document && { document }) })
-  }
-
+  const questions = await mapAsync(draft.questions, async (question) => {
+    const { document } = question
+    const copy = withAnswers(question, await carryPictures(answersOf(question), route))
+    return document ? { ...copy, document: { ...document, file: await carryFile(document.file, route) } } : copy
+  })
   return { ...draft, questions, organiser: await carryOrganiser(draft.organiser, route) }
 }
 
-async function carryPictures(answers: readonly DraftAnswer[], route: Route): Promise<readonly DraftAnswer[]> {
-  const copies = [...answers]
-  for (const [k, answer] of answers.entries()) {
-    if (typeof answer === 'string') continue
+function carryPictures(answers: readonly DraftAnswer[], route: Route): Promise<readonly DraftAnswer[]> {
+  return mapAsync(answers, async (answer) => {
+    if (typeof answer === 'string') return answer
     const picture = answer.picture && (await carryFile(answer.picture, route))
     const candidates = answer.candidates && (await carryPictures(answer.candidates, route))
-    copies[k] = { ...answer, ...present({ picture, candidates }) }
-  }
-  return copies
+    return { ...answer, ...present({ picture, candidates }) }
+  })
 }

@@ -22,6 +22,7 @@ import {
 } from '../../office/importing/drafts/schema.ts'
 import { wholeIn } from '../../office/importing/drafts/shares.ts'
 import { DESCRIBED } from '../../office/importing/drafts/translations.ts'
+import { present } from '../../../core/base/present.ts'
 import { BOOLEAN_OR_FALSE, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
 
 /** A question in which voters rank or grade the answers. */
@@ -238,13 +239,7 @@ const DRAFT = z.object({
 export type DraftContent = Readonly<z.infer<typeof DRAFT>> & TypedFields
 export const draftContent: z.ZodType<DraftContent> = DRAFT.loose()
 
-export const NO_DRAFT: Omit<DraftContent, 'uuid' | 'timeZone'> = {
-  name: '',
-  description: '',
-  questions: [],
-  opensAt: '',
-  closesAt: '',
-}
+export const NO_DRAFT: Omit<DraftContent, 'uuid' | 'timeZone'> = { name: '', description: '', questions: [], opensAt: '', closesAt: '' }
 
 /** The kinds of question that the clerk can choose. */
 export const TEMPLATES = ['yes-no', 'one', 'several', 'ranking', 'grades', 'budget', 'parties'] as const
@@ -258,32 +253,24 @@ export interface UsualTexts {
 
 /** Returns a new question from a template, with its usual rule if the network has rules. */
 export function createQuestion(template: QuestionTemplate, { yesNo, counted }: UsualTexts): DraftQuestion {
-  const answers = template === 'yes-no' ? yesNo : ['', '', '']
-  if (template === 'ranking') return { question: '', answers, ...methodFor(1) }
-  if (template === 'grades')
-    return { question: '', answers, method: 'majority-judgment', grades: counted.usualGrades }
-  if (template === 'parties') {
-    const list = { name: '', candidates: [''] }
-    return {
-      question: '',
-      lists: [list, list],
-      seats: '',
-      method: APPORTIONMENTS[0],
-      candidates: 'personal-votes',
-    }
-  }
-
-  const { max, ...rule } = {
+  const answers = ['', '', '']
+  const choice = { answers, blank: true, min: 1, max: 1 }
+  const list = { name: '', candidates: [''] }
+  const fields = {
     'yes-no': {
-      max: 1,
+      ...choice,
+      answers: yesNo,
       motion: { for: yesNo[0], against: yesNo[1] },
       majority: ['more than 1/2 of valid votes'],
     },
-    one: { max: 1, seats: 1 },
-    several: { max: 2, seats: 2 },
-    budget: { max: 3, budget: '', currency: '', costs: ['', '', ''], tooCostly: 'skip' },
+    one: { ...choice, seats: 1 },
+    several: { ...choice, max: 2, seats: 2 },
+    ranking: { answers, ...methodFor(1) },
+    grades: { answers, method: 'majority-judgment', grades: counted.usualGrades },
+    budget: { ...choice, max: 3, budget: '', currency: '', costs: answers, tooCostly: 'skip' },
+    parties: { lists: [list, list], seats: '', method: APPORTIONMENTS[0], candidates: 'personal-votes' },
   }[template]
-  return { question: '', answers, blank: true, min: 1, max, ...rule }
+  return { question: '', ...fields }
 }
 
 /** Returns the default counting method for a ranking question with this number of seats. */
@@ -319,6 +306,11 @@ export function storedNumber(text: string): TypedNumber {
   return wholeIn(text) ?? text
 }
 
+/** Like {@link storedNumber}, but undefined for an empty field. */
+export function optionalNumber(text: string): TypedNumber | undefined {
+  return text ? storedNumber(text) : undefined
+}
+
 /** Returns the lines of a form field that are not empty. */
 export function linesOf(text: string): readonly string[] {
   return text.split('\n').flatMap((line) => line.trim() || [])
@@ -326,7 +318,7 @@ export function linesOf(text: string): readonly string[] {
 
 /** Returns the names of the groups of voters. The array is empty if there is only one list of voters. */
 export function groupNames({ electorates = [] }: DraftContent): readonly string[] {
-  return electorates.map((group) => (typeof group === 'string' ? group : group.name))
+  return namesOf(electorates)
 }
 
 /** The head of a question that stays on the paper before. */
@@ -342,17 +334,9 @@ export function beginsPaper({ name, column, values, isUnnamed }: PaperHead, inde
 
 /** Returns the index of each ballot paper's first question. */
 export function paperStarts({ paperHeads = [NO_HEAD] }: Pick<DraftContent, 'paperHeads'>): readonly number[] {
-  return indexesWhere(paperHeads, (head, i) => beginsPaper(head, i))
+  return indexesWhere(paperHeads, beginsPaper)
 }
 
-/** Returns the questions on the ballot paper of question `i`. */
-export function listPaperQuestions(draft: DraftContent, i: number): readonly DraftQuestion[] {
-  const starts = paperStarts(draft)
-  return draft.questions.slice(
-    starts.findLast((start) => start <= i),
-    starts.find((start) => start > i),
-  )
-}
 
 /** Returns the draft as `psephos election draft` reads it. */
 export function papersFile({ uuid, questions, paperHeads = [], ...common }: DraftContent): object {
@@ -361,9 +345,9 @@ export function papersFile({ uuid, questions, paperHeads = [], ...common }: Draf
     const { name, column, values, eligible } = paperHeads[start]!
     return {
       name,
-      ...(column !== '' && { for: { [column]: values } }),
+      ...(column && { for: { [column]: values } }),
       questions: questions.slice(start, starts[i + 1]),
-      ...(eligible !== undefined && { eligible }),
+      ...present({ eligible }),
     }
   })
   return { ...common, nonce: uuid, papers }

@@ -1,7 +1,7 @@
 /** An election's folder and its progress file. `files.ts` lists the folder's files. */
 
 import { existsSync, realpathSync } from 'node:fs'
-import { readdir } from 'node:fs/promises'
+
 import { basename, join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../../core/base/bytes.ts'
@@ -137,7 +137,10 @@ export class ElectionFolder {
 
     this.uuid = uuid
     this.path = join(desk.path, 'elections', uuid)
-    requireOwnFolder(this.path, uuid)
+    // Windows and macOS ignore case in file names, and any administrator can choose a uuid that differs only in case.
+    const other = realName(this.path)
+    if (other !== uuid && other.toLowerCase() === uuid.toLowerCase())
+      throw new Refusal('unknown-election', say.files.sameFolder({ uuid, other }))
     this.draft = new JsonFile(fileIn(this.path, 'draft.json'), draftContent, { ...NO_DRAFT, uuid })
     this.progress = new JsonFile(fileIn(this.path, 'journal.json'), PROGRESS)
   }
@@ -168,16 +171,6 @@ export class ElectionFolder {
   }
 }
 
-/**
- * Throws if the folder belongs to another election whose uuid differs from `uuid` only in letter case. This
- * can happen because Windows and macOS ignore case in file names, and any administrator can choose such a
- * uuid.
- */
-function requireOwnFolder(path: string, uuid: string): void {
-  const name = realName(path)
-  if (name !== uuid && name.toLowerCase() === uuid.toLowerCase())
-    throw new Refusal('unknown-election', say.files.sameFolder({ uuid, other: name }))
-}
 
 function realName(path: string): string {
   try {
@@ -190,8 +183,7 @@ function realName(path: string): string {
 
 /** Returns the ids of the elections that have files on this desk. */
 export async function electionsIn(desk: DeskFolder): Promise<readonly string[]> {
-  const names = await readdir(join(desk.path, 'elections')).catch(() => [])
-  return names.filter(isUuid)
+  return listDeskFolder(join(desk.path, 'elections')).filter(isUuid)
 }
 
 /** Returns the folders of the elections that have files on this desk. */

@@ -4,7 +4,7 @@
  */
 
 import { existsSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename, join } from 'node:path'
 import * as z from 'zod'
 import { finalFrom } from '../../enrolment/evidence/completeness.ts'
 import { readText } from '../../office/base/files/read-write.ts'
@@ -139,7 +139,7 @@ export function rollPath(folder: ElectionFolder, { lists }: CountedEvidence, { e
 
 /** Returns the path of a roll's register, which names the person behind each entry. */
 export function registerPath(folder: ElectionFolder, counted: CountedEvidence, roll: MadeRoll): string {
-  return join(dirname(rollPath(folder, counted, roll)), 'register.csv')
+  return join(rollPath(folder, counted, roll), '../register.csv')
 }
 
 /** Returns the path of `missing.csv`, which lists the people who have not enrolled. */
@@ -185,8 +185,7 @@ export async function findMatchingRolls(
   for (const roll of counted.rolls) {
     const hash = accepted.get(roll.election)
     const path = rollPath(folder, counted, roll)
-    if (hash === undefined || !existsSync(path)) continue
-    if (isRollOf(await readText(path, ROLL_BYTES_MAX), hash)) matching.push(roll)
+    if (hash && existsSync(path) && isRollOf(await readText(path, ROLL_BYTES_MAX), hash)) matching.push(roll)
   }
   return matching
 }

@@ -62,10 +62,7 @@ function createFinder(id: FileGroupId, findMore?: FileGroup['find']): FileGroup[
     ...((await findMore?.(folder)) ?? []),
     ...pathsIn(folder, (name) => groupOfFile(name) === id),
   ]
-  return async (folder) => {
-    const aside = pathsIn(folder, (name) => groupOfFile(name) === 'aside')
-    return flatMapAsync([...aside, folder], findIn)
-  }
+  return (folder) => flatMapAsync([...pathsIn(folder, (name) => groupOfFile(name) === 'aside'), folder], findIn)
 }
 
 function pathsIn(folder: string, fits: (name: string) => boolean): readonly string[] {
@@ -76,8 +73,7 @@ function pathsIn(folder: string, fits: (name: string) => boolean): readonly stri
 
 /** Removes the mappings of the lists from the progress file. Their headings can be a voter's line. */
 async function forgetMappings({ progress }: ElectionFolder): Promise<void> {
-  const withoutOptions = (key: string, value: unknown): unknown => (key === 'options' ? {} : value)
-  await progress.change((stored) => JSON.parse(JSON.stringify(stored, withoutOptions)))
+  await progress.change((stored) => JSON.parse(JSON.stringify(stored, (key, value) => (key === 'options' ? {} : value))))
 }
 
 /** Finds the temporary files of a desk that was killed. They can contain names. */

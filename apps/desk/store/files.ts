@@ -15,16 +15,7 @@ export type FileGroupId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | '
 /** `kept` files hold no voter's data. The directories that are `mixed` or `aside` have files of several groups. */
 type FileClass = FileGroupId | 'kept' | 'mixed' | 'aside'
 
-/** The key of each group. The log of e-mails is only appended to, and names voters by their public credentials. */
-const GROUP_KEYS: Readonly<Record<FileGroupId | 'kept', SecretKind | 'plain'>> = {
-  codes: 'codes',
-  register: 'register',
-  lists: 'register',
-  mails: 'plain',
-  paper: 'register',
-  attendance: 'register',
-  kept: 'plain',
-}
+
 
 /** The files that lie among codes and registers, but name no voter. */
 const PLAIN_COMPANIONS: readonly string[] = [
@@ -105,13 +96,13 @@ export function keyKindOf(segments: readonly string[]): SecretKind | 'plain' {
   const group = groupOfFile(top)
   if (group === undefined) return 'codes'
   // The office reads evidence in parts, which this encryption does not allow.
-  if (matches(top, 'enrolment*')) return 'plain'
-  if (group === 'aside' || PLAIN_COMPANIONS.some((pattern) => matches(name, pattern))) return 'plain'
+  if (top.startsWith('enrolment')) return 'plain'
+  // The log of e-mails is only appended to, and names voters by their public credentials.
+  if (group === 'kept' || group === 'mails' || group === 'aside') return 'plain'
+  if (PLAIN_COMPANIONS.some((pattern) => matches(name, pattern))) return 'plain'
 
   // Each set of codes has its registers.
-  if (group === 'mixed' || group === 'codes')
-    return GROUP_KEYS[REGISTER_FILES.includes(name) ? 'register' : 'codes']
-  return GROUP_KEYS[group]
+  return (group === 'mixed' || group === 'codes') && !REGISTER_FILES.includes(name) ? 'codes' : 'register'
 }
 
 /** Whether a file is encrypted for its names alone, and so neither has codes nor is a register. */

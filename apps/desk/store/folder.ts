@@ -13,6 +13,7 @@
  *     elections/UUID/             an election's files (see `election.ts`)
  */
 
+import { existsSync } from 'node:fs'
 import { readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as z from 'zod'
@@ -84,7 +85,7 @@ export class DeskFolder {
     if (!names.includes('desk.json')) {
       if (names.some((name) => !name.startsWith('.')))
         throw new Refusal('not-a-desk', say.files.notDesk({ path }))
-      await folder.settings.change((settings) => settings)
+      await folder.settings.set({})
     }
     return folder
   }
@@ -97,14 +98,14 @@ export class DeskFolder {
    * Reads the genesis file and checkpoint of the desk's network; undefined until the clerk has chosen one.
    */
   async trust(): Promise<TrustRoot | undefined> {
-    return (await pathExists(this.genesisPath)) ? readTrust(this.genesisPath) : undefined
+    return existsSync(this.genesisPath) ? readTrust(this.genesisPath) : undefined
   }
 
   /** Reads only the genesis file. Each page needs it, so it is parsed again only if it has changed. */
   async readGenesis(): Promise<Genesis | undefined> {
-    if (!(await pathExists(this.genesisPath))) return undefined
+    if (!existsSync(this.genesisPath)) return undefined
     const bytes = await readDeskFile(this.genesisPath, GENESIS_BYTES_MAX)
-    if (this.#parsed === undefined || !equalBytes(this.#parsed.bytes, bytes))
+    if (!this.#parsed || !equalBytes(this.#parsed.bytes, bytes))
       this.#parsed = { bytes, genesis: parseGenesisOrThrow(bytes, this.genesisPath).genesis }
     return this.#parsed.genesis
   }
@@ -113,18 +114,16 @@ export class DeskFolder {
    * Stores the chosen network. The genesis file is written last, because its presence marks the choice as
    * complete.
    */
-  async setNetwork(genesis: Uint8Array, settings: Partial<DeskSettings>, trust?: TrustRoot): Promise<void> {
-    if (trust !== undefined) await this.saveCheckpoint(trust)
+  async setNetwork(genesis: Uint8Array, settings: Partial<DeskSettings>, trust: TrustRoot): Promise<void> {
+    await this.saveCheckpoint(trust)
     await this.settings.set(settings)
     await replaceFile(this.genesisPath, genesis)
   }
 
   /** Stores the checkpoint of `trust`, or removes the stored one if it has none. */
   saveCheckpoint({ networkId, checkpoint }: TrustRoot): Promise<void> {
-    return checkpoint === undefined
-      ? rm(checkpointPath(this.path), { force: true })
-      : changeFile(checkpointPath(this.path), async () => encodeCheckpointFile(networkId, checkpoint), {
-          mode: 0o644,
-        })
+    const path = checkpointPath(this.path)
+    if (!checkpoint) return rm(path, { force: true })
+    return changeFile(path, async () => encodeCheckpointFile(networkId, checkpoint), { mode: 0o644 })
   }
 }

@@ -9,8 +9,7 @@ import { fileSchema, JsonFile, STRINGS_OR_NONE } from './json-file.ts'
 const FOLLOW_UPS = fileSchema({ done: STRINGS_OR_NONE })
 
 export function followUpsFile(desk: DeskFolder, uuid: string): JsonFile<z.infer<typeof FOLLOW_UPS>> {
-  const { path } = new ElectionFolder(desk, uuid)
-  return new JsonFile(fileIn(path, 'follow-ups.json'), FOLLOW_UPS)
+  return electionFile('follow-ups.json', FOLLOW_UPS)(new ElectionFolder(desk, uuid))
 }
 
 /** Notes that the follow-up with this id is done. */

@@ -60,15 +60,15 @@ export class JsonFile<T extends object> {
     const json = existsSync(this.path)
       ? unicodeJson(await readDeskFile(this.path, this.#bytesMax))
       : this.#first
-    const parsed = this.#schema.safeParse(json)
-    if (parsed.success) return parsed.data
+    const { data } = this.#schema.safeParse(json)
+    if (data) return data
 
     throw new Refusal('desk-damaged', say.files.damaged({ path: this.path }))
   }
 
   /** Replaces the content with the result of `update`, and returns it. `update` can be called again. */
   async change(update: (content: T) => T): Promise<T> {
-    let next: T | undefined
+    let next!: T
     await changeFile(this.path, async () => {
       next = update(await this.#readAnew())
       return this.#readable(next)

@@ -3,7 +3,7 @@
  */
 
 import { existsSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, parse } from 'node:path'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { equalBytes, fromHex } from '../../../core/base/bytes.ts'
 import { flatMapAsync } from '../../../core/base/lists.ts'
@@ -78,35 +78,25 @@ export async function loadHolder(path: string, office: DeskOffice): Promise<Stor
   return { office, name, publicKey: fromHex(publicKey)!, path }
 }
 
-/** Creates the key of an office. Fails if there is one already. */
-export function createKey(folder: DeskFolder, card: KeyHolder, protection: KeyProtection): Promise<void> {
-  return inNewDirectory(folder, card.office, (path) => createOfficeKey(path, card, protection))
-}
-
-/** Stores a key that the clerk imports, encrypted with the passphrase. */
-export function storeKey(
-  folder: DeskFolder,
-  holder: KeyHolder,
-  key: Uint8Array,
-  protection: KeyProtection,
-): Promise<void> {
-  return inNewDirectory(folder, holder.office, (path) => saveOfficeKey(path, key, holder, protection))
-}
-
-type KeyHolder = Pick<OfficeCard, 'name'> & { readonly office: DeskOffice }
 
 /**
- * Creates the key file and its public card in a new directory, so that either both files exist or neither.
+ * Stores the key that the clerk imports, or else a new one, encrypted with the passphrase. Fails if the office has one
+ * already. The key file and its public card come in a new directory, so that either both exist or neither.
  */
-async function inNewDirectory(
-  { path }: DeskFolder,
-  office: DeskOffice,
-  fill: (key: string) => Promise<unknown>,
+export async function storeKey(
+  folder: DeskFolder,
+  holder: Pick<HeldOffice, 'office' | 'name'>,
+  passphrase: string,
+  key?: Uint8Array,
 ): Promise<void> {
-  await createDirectoryAtomically(join(path, 'keys', office), 'file-exists', (draft) =>
-    fill(join(draft, `${office}.key`)),
+  const { dir, base } = parse(keyPath(folder, holder.office))
+  await createDirectoryAtomically(dir, 'file-exists', (draft): Promise<unknown> =>
+    key
+      ? saveOfficeKey(join(draft, base), key, holder, { passphrase })
+      : createOfficeKey(join(draft, base), holder, { passphrase }),
   )
 }
+
 
 /** Decrypts the key of an office. Returns undefined if the passphrase is wrong. */
 export function openKey(
@@ -125,23 +115,11 @@ export async function unlockKey(
   try {
     return await loadKey(path, office, async () => normalisePassphrase(passphrase))
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'passphrase-wrong') return undefined
+    if (hasErrorCode(error, 'passphrase-wrong')) return undefined
     throw error
   }
 }
 
-/**
- * Checks that `copy` equals one of this desk's key files, records the backup, and returns the key's office.
- * Returns undefined if no key file matches.
- */
-export async function verifyKeyBackup(folder: DeskFolder, copy: Uint8Array): Promise<DeskOffice | undefined> {
-  for (const { office } of await heldOffices(folder)) {
-    if (!equalBytes(copy, await loadKeyFile(folder, office))) continue
-    await noteKeyBackup(folder, office)
-    return office
-  }
-  return undefined
-}
 
 /** Records that the clerk has a copy of this office's key. */
 export async function noteKeyBackup(folder: DeskFolder, office: DeskOffice): Promise<void> {
@@ -173,8 +151,7 @@ export function hasPublicKey(
 
 /** Whether the validators have taken an office from this key. It then signs nothing. */
 export function isRemoved(offices: CertifiedGenesis, office: DeskOffice, publicKey: Uint8Array): boolean {
-  const hasHeld = offices.everyone(office).some(hasPublicKey(publicKey))
-  return hasHeld && nameInNetwork(offices, office, publicKey) === undefined
+  return offices.everyone(office).some(hasPublicKey(publicKey)) && nameInNetwork(offices, office, publicKey) === undefined
 }
 
 /** Returns the public key with which this desk holds an office, if it does. */

@@ -37,7 +37,7 @@ export function hasLetters({ path }: ElectionFolder): boolean {
 
 export async function saveLetterSettings(folder: ElectionFolder, settings: LetterSettings): Promise<void> {
   const { paperPlace, ...others } = settings
-  const hasDraft = folder.hasDraft
+  const { hasDraft } = folder
   if (hasDraft && (await folder.draft.read()).paperPlace !== paperPlace)
     await folder.draft.set({ paperPlace })
 
@@ -59,8 +59,8 @@ export function lettersForCopy({ letters, letterTexts }: ElectionProgress): Lett
 /** Gives a copy the wording and the settings of the first of `earlier` that has any, unless it has its own. */
 export async function copyLetters(earlier: readonly ElectionFolder[], copy: ElectionFolder): Promise<void> {
   for (const folder of earlier) {
-    if ((await copy.progress.read()).letters !== undefined) return
+    if ((await copy.progress.read()).letters) return
     const wording = lettersForCopy(await folder.progress.read())
-    if (wording.letters !== undefined) await copy.progress.change((progress) => ({ ...wording, ...progress }))
+    if (wording.letters) await copy.progress.change((progress) => ({ ...wording, ...progress }))
   }
 }

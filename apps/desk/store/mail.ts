@@ -90,22 +90,21 @@ export interface MailsSent {
 
 const rollCache = createReadCache<readonly string[]>()
 
-/** Returns the voters' public credentials. Unlike the register, the roll needs no key. */
-function loadCredentials(roll: string): Promise<readonly string[]> {
-  return rollCache.read([roll], async () =>
-    rollEntries(rollOfPeople(await readRoll(roll))).map(({ credential }) => toHex(credential)),
-  )
-}
 
 /** Summarises the sent e-mails for the list of tasks. */
 export async function summariseMails(folder: ElectionFolder): Promise<MailsSent> {
   const record = await mailLogOf(folder).read()
-  const roll = record.isDone('codes') ? folder.roll() : undefined
+  const roll = record.isDone('codes') && folder.roll()
+  // Unlike the register, the roll needs no key.
+  const voters =
+    roll &&
+    (await rollCache.read([roll], async () =>
+      rollEntries(rollOfPeople(await readRoll(roll))).map(({ credential }) => toHex(credential)),
+    ))
 
   return {
     hasReplacedLetters:
-      roll !== undefined &&
-      (await loadCredentials(roll)).every((voter) => record.stateOf('codes', voter).what === 'handed'),
+      !!voters && voters.every((voter) => record.stateOf('codes', voter).what === 'handed'),
     isAnnounced: record.isDone('notice') || record.isDone('codes'),
     isReminded: record.isDone('reminder') || record.isDone('absent'),
     isCastTold: record.isDone('cast') && record.unreached === 0,

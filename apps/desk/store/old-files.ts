@@ -59,8 +59,7 @@ export async function putFilesAside(
       if (names.length === 0) return
 
       // The page of voters cannot go on with an unfinished import whose file lies aside.
-      const { offered } = (await folder.progress.read().catch(ignoreError)) ?? {}
-      if (offered !== undefined) await folder.progress.set({ offered: undefined })
+      await forgetField(folder, 'offered')
 
       const [last = 0] = await findNumbers(folder, publicKey)
       const aside = fileIn(folder.path, `${prefixOf(publicKey)}${last + 1}`)
@@ -72,10 +71,13 @@ export async function putFilesAside(
 }
 
 /** Makes the desk ask for a new backup, because the last one opens only with an old key. */
-export async function forgetBackup({ progress }: ElectionFolder): Promise<void> {
+export function forgetBackup(folder: ElectionFolder): Promise<void> {
+  return forgetField(folder, 'savedCodes')
+}
+
+async function forgetField({ progress }: ElectionFolder, key: keyof ElectionProgress): Promise<void> {
   // One election's damaged file must not keep the clerk from replacing a key.
-  const { savedCodes } = (await progress.read().catch(ignoreError)) ?? {}
-  if (savedCodes !== undefined) await progress.set({ savedCodes: undefined })
+  if ((await progress.read().catch(ignoreError))?.[key]) await progress.set({ [key]: undefined })
 }
 
 /** Finds an office's encrypted files. A set of codes counts as one, with its roll, unless a release has left it plain. */
@@ -84,7 +86,7 @@ async function findEncrypted(folder: string, office: DeskOffice): Promise<readon
   const encrypted = new Set<string>()
   for (const name of files) {
     const kind = await loadKind(join(folder, name))
-    if (kind !== undefined && officeOf(kind) === office) encrypted.add(name)
+    if (kind && officeOf(kind) === office) encrypted.add(name)
   }
 
   const topOf = (name: string): string => name.split('/')[0]!
@@ -144,6 +146,6 @@ async function reencryptAll(path: string, old: SigningKey, present: SigningKey):
   const isDirectory = (await stat(path)).isDirectory()
   for (const file of isDirectory ? (await listFilesBelow(path)).map((name) => join(path, name)) : [path]) {
     const chunks = reencrypt(await readFile(file), old.privateKey, present.privateKey)
-    if (chunks !== undefined) await replaceFile(file, await buffer(chunks), 0o600)
+    if (chunks) await replaceFile(file, await buffer(chunks), 0o600)
   }
 }

@@ -1,7 +1,7 @@
 /** Keeps the keys that the clerk has replaced, each with its card and notes, in `keys/old/OFFICE-RANDOM/`. */
 
 import { existsSync } from 'node:fs'
-import { readdir } from 'node:fs/promises'
+
 import { dirname, join } from 'node:path'
 import { toHex } from '../../../core/base/bytes.ts'
 import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
@@ -20,9 +20,9 @@ const OLD = 'keys/old'
 /** The path of an old key or of its card, in the desk's folder and in a backup. */
 const OLD_FILE = /^keys\/old\/(administrator|registrar)-[0-9a-f]+\/\1\.(?:key|card\.json)$/
 
-export async function listOldKeys(folder: DeskFolder): Promise<readonly StoredKey[]> {
+export async function listOldKeys(folder: DeskFolder): Promise<StoredKey[]> {
   const keys: StoredKey[] = []
-  for (const name of await readdir(join(folder.path, OLD)).catch(() => []))
+  for (const name of listDeskFolder(join(folder.path, OLD)))
     for (const office of OFFICES) {
       const path = join(folder.path, OLD, name, `${office}.key`)
       if (existsSync(path) && existsSync(cardFileOf(path))) keys.push(await loadHolder(path, office))

@@ -15,10 +15,11 @@ const hashes = new Map<string, { readonly version: string; readonly hash: string
 export async function rollHash(path: string, accepted?: string): Promise<string> {
   const { ino, mtimeMs } = statSync(path)
   const version = `${ino} ${mtimeMs}`
-  const known = hashes.get(`${accepted} ${path}`)
+  const key = `${accepted} ${path}`
+  const known = hashes.get(key)
   if (known?.version === version) return known.hash
 
   const hash = formHash(await readText(path, ROLL_BYTES_MAX), accepted)
-  hashes.set(`${accepted} ${path}`, { version, hash })
+  hashes.set(key, { version, hash })
   return hash
 }

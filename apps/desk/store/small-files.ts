@@ -11,7 +11,7 @@ import { SMALL_FILE_BYTES_MAX } from '../limits.ts'
 /** Reads a file of the desk's folder like {@link readInput}, but sooner if it is small. */
 export async function readDeskFile(path: string, bytesMax: number): Promise<Uint8Array> {
   const bytes = readIfSmall(path, Math.min(bytesMax, SMALL_FILE_BYTES_MAX))
-  return bytes === undefined ? readInput(path, bytesMax) : decryptStored(path, bytes)
+  return bytes ? decryptStored(path, bytes) : readInput(path, bytesMax)
 }
 
 /** Lists the names in a folder of the desk that has few files; none if it cannot be read. */

@@ -25,15 +25,13 @@ export async function loadCodeHolders({ credentials }: ElectionFolder): Promise<
 }
 
 /** Whether an open election has a ballot of the first voter. */
-export async function hasClerkVoted({ network, folder }: Desk, member: Member): Promise<boolean> {
+export async function hasClerkVoted(desk: Desk, member: Member): Promise<boolean> {
   const { uuid } = member
-  const [clerk] = takesBallots(member) ? await loadCodeHolders(new ElectionFolder(folder, uuid)) : []
-  if (clerk === undefined || network === undefined) return false
+  const [clerk] = takesBallots(member) ? await loadCodeHolders(folderOf(desk, uuid)) : []
+  if (!clerk) return false
 
-  const client = await network.client()
-  const standing = await asResult(
-    client.voter(uuid, publicCredential(credentialSecret(uuid, clerk.credential))),
-  )
+  const client = await desk.network!.client()
+  const standing = await asResult(client.voter(uuid, publicCredential(credentialSecret(uuid, clerk.credential))))
   return standing.ok && standing.value.isOnRoll && standing.value.tracker !== undefined
 }
 

@@ -53,8 +53,9 @@ export function foundPractice(path: string, { practice: t }: Texts): Promise<voi
     const folder = await DeskFolder.open(draft)
     await createHome(draft, { settings, keys, genesisFile: genesis })
     for (const office of OFFICES) {
-      await makePrivateDirectory(dirname(keyPath(folder, office)))
-      await saveKey(keyPath(folder, office), offices[office], office)
+      const file = keyPath(folder, office)
+      await makePrivateDirectory(dirname(file))
+      await saveKey(file, offices[office], office)
     }
   })
 }
@@ -90,7 +91,11 @@ export async function startPracticeNode(folder: DeskFolder): Promise<PracticeNod
   const [before] = (await folder.settings.read()).page
   const node = await (before ? startAt(new URL(before).port).catch(() => startAt('0')) : startAt('0'))
   try {
-    if (node.pagesUrl !== before) await saveAddress(folder, node.pagesUrl)
+    const page = node.pagesUrl
+    if (page === before) return node
+    for (const { progress } of await listFolders(folder))
+      await progress.change((stored) => ({ ...stored, letters: stored.letters && { ...stored.letters, page } }))
+    await folder.settings.set({ peers: [page], page: [page] })
     return node
   } catch (error) {
     await node.stop()
@@ -98,11 +103,3 @@ export async function startPracticeNode(folder: DeskFolder): Promise<PracticeNod
   }
 }
 
-async function saveAddress(folder: DeskFolder, page: string): Promise<void> {
-  for (const election of await listFolders(folder))
-    await election.progress.change((progress) => ({
-      ...progress,
-      letters: progress.letters && { ...progress.letters, page },
-    }))
-  await folder.settings.set({ peers: [page], page: [page] })
-}

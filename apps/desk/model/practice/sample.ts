@@ -42,11 +42,13 @@ const VOTERS: StoredList = {
 /** Resolves when a new sample election is open, and the neighbours have voted. */
 export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Reporter): Promise<void> {
   // The steps' own warnings are about choices that the clerk has not made.
-  const reporter: Reporter = { ...rest, progress: () => {}, warn: () => {} }
+  const reporter: Reporter = { ...rest, progress() {}, warn() {} }
   const client = await desk.network!.client()
   for (const opensInS of SAMPLE_OPENS_IN_S) {
-    const folder = await writeSample(desk)
-    const { uuid } = folder
+    const uuid = createUuid(systemRandom)
+    const folder = folderOf(desk, uuid)
+    await folder.progress.set({ voters: VOTERS })
+    await replaceFile(join(folder.path, VOTERS.file), sampleVoters())
     try {
       progress('draft', 0.1)
       await publishSample(desk, folder, opensInS, reporter)
@@ -65,7 +67,11 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
       await signAs(desk, 'registrar', reporter, (session) =>
         publishCodes(desk, election, VOTERS, { ...session, approved }),
       )
-      await prepareLetters(desk, folder)
+      const member = await fetchMember(client, uuid)
+      const organiser = await fetchOrganiserField(client, member, reporter)
+      await folder.keepShown({ ...electionJson(member, await client.genesis()), ...organiser })
+      const [page = ''] = (await desk.folder.settings.read()).page
+      await folder.progress.set({ letters: { language: desk.texts.tag, page, contact: '' } })
 
       progress('opening', 0.6)
       await client.waitFor(uuid, takesBallots, (opensInS + FINALITY_TIMEOUT_S) * 1000)
@@ -81,12 +87,6 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
   throw new Refusal('timeout', say.practiceRun.busy)
 }
 
-async function writeSample({ folder: desk }: Desk): Promise<ElectionFolder> {
-  const folder = new ElectionFolder(desk, createUuid(systemRandom))
-  await folder.progress.set({ voters: VOTERS })
-  await replaceFile(join(folder.path, VOTERS.file), sampleVoters())
-  return folder
-}
 
 /** The sample is no draft for the desk's editor, which does not know times such as `+10s`. */
 async function publishSample(
@@ -95,11 +95,12 @@ async function publishSample(
   opensInS: number,
   reporter: Reporter,
 ): Promise<void> {
-  const times = { opensAt: `+${opensInS}s`, earliestClosing: `+${opensInS + 1}s`, closesAt: '+7d' }
   const draft = {
     uuid: folder.uuid,
     timeZone: machineTimeZone(),
-    ...times,
+    opensAt: `+${opensInS}s`,
+    earliestClosing: `+${opensInS + 1}s`,
+    closesAt: '+7d',
     ...(await sampleDraft(desk.texts, folder.path)),
   }
 
@@ -110,19 +111,6 @@ async function publishSample(
   )
 }
 
-async function prepareLetters(
-  { folder: desk, network, texts }: DeskWithTexts,
-  folder: ElectionFolder,
-): Promise<void> {
-  const client = await network!.client()
-  const read = await fetchMember(client, folder.uuid)
-  const organiser = await fetchOrganiserField(client, read, { warn: () => {} })
-  const election = { ...electionJson(read, await client.genesis()), ...organiser }
-  await folder.keepShown(election)
-
-  const [page = ''] = (await desk.settings.read()).page
-  await folder.progress.set({ letters: { language: texts.tag, page, contact: '' } })
-}
 
 /** Closes a practice election. Resolves when it has a result, or when its count waits for the clerk. */
 export function closeAndCount(desk: DeskWithTexts, uuid: string, reporter: Reporter): Promise<void> {

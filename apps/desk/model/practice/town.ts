@@ -45,7 +45,7 @@ export async function sampleDraft(texts: Texts, directory: string): Promise<obje
     return name
   }
 
-  const answers = CANDIDATES.map(async ({ name, ...looks }, i) => ({
+  const answers = await mapAsync(CANDIDATES, async ({ name, ...looks }, i) => ({
     name,
     statement: t.statements[i],
     picture: await savePicture(`portrait-${i + 1}.png`, drawPortrait(looks)),
@@ -59,7 +59,7 @@ export async function sampleDraft(texts: Texts, directory: string): Promise<obje
     spares: 0,
     latestClosing: false,
     questions: [
-      { ...createQuestion('one', texts.draft), question: t.mayor, answers: await Promise.all(answers) },
+      { ...createQuestion('one', texts.draft), question: t.mayor, answers },
       { ...createQuestion('yes-no', texts.draft), question: t.bridge },
     ],
     organiser: {

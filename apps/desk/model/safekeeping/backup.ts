@@ -59,8 +59,11 @@ export async function makeBackup(
   const parts = { ...(await networkParts(desk)), ...(await packOldKeys(desk.folder)) }
   for (const id of new Set(ids)) {
     const { path } = folderOf(desk, id)
-    for (const name of (await listFilesBelow(path)).filter(isBackedUp))
-      parts[`${id}/${name}`] = await loadPart(path, name)
+    for (const name of (await listFilesBelow(path)).filter(isBackedUp)) {
+      const file = join(path, name)
+      // The files of an old key stay encrypted, because the desk cannot open them.
+      parts[`${id}/${name}`] = await (groupOfFile(name) === 'aside' ? readFile(file) : readInput(file, HANDOVER_BYTES_MAX))
+    }
   }
 
   const { networkId } = desk.network!.trust
@@ -73,11 +76,6 @@ export async function makeBackup(
   return file
 }
 
-/** The files of an old key stay encrypted, because the desk cannot open them. */
-function loadPart(folder: string, name: string): Promise<Uint8Array> {
-  const path = join(folder, name)
-  return groupOfFile(name) === 'aside' ? readFile(path) : readInput(path, HANDOVER_BYTES_MAX)
-}
 
 async function noteSaved(edition: PublishedElection): Promise<void> {
   const savedCodes = await codesVersion(edition)
@@ -97,8 +95,7 @@ export function findBackupKey(file: Uint8Array): Uint8Array | undefined {
     const { step, sender } = claimsOf(file)
     return step === BACKUP_STEP ? sender : undefined
   } catch (error) {
-    if (isFailure(error, 'handover-damaged')) return undefined
-    throw error
+    return ignoring('handover-damaged')(error)
   }
 }
 
@@ -115,14 +112,9 @@ export async function restoreBackup(
 ): Promise<void> {
   await restoreOldKeys(desk.folder, parts)
   const takesCodes = needsCodes(await loadEditions(desk, election))
-  for (const id of new Set(
-    Object.keys(parts)
-      .map((name) => name.split('/')[0]!)
-      .filter(isUuid),
-  )) {
-    const files = Object.entries(parts)
-      .filter(([name]) => name.startsWith(`${id}/`))
-      .map(([name, bytes]) => [name.slice(id.length + 1), bytes] as const)
+  const ids = unique(Object.keys(parts).map((name) => name.split('/')[0]!))
+  for (const id of ids.filter(isUuid)) {
+    const files = partsBelow(parts, `${id}/`)
       .filter(([name]) => isBackedUp(name) && (takesCodes || !CODES.includes(basename(name))))
       .sort(([a], [b]) => LAST.indexOf(a) - LAST.indexOf(b))
     const folder = folderOf(desk, id)
@@ -152,7 +144,7 @@ async function restoreFolder(
 
   const { comparedLists, isHandedBack } = await folder.progress.read()
   const hasCompared = !isHandedBack && edition.rolls.some(({ hash }) => comparedLists?.[hash])
-  const isLost = !hasCompared && (await findMadeRoll(edition)) === undefined
+  const isLost = !hasCompared && !(await findMadeRoll(edition))
   // The network has no roll of the codes that lie here.
   if (isLost && files.has('credentials/roll.json')) await deletePrivate([folder.credentials])
 
@@ -166,13 +158,13 @@ async function restoreFolder(
   }
 
   if (isLost) await noteSaved(await resolveElection(network!, folder))
-  if (added && (await folder.roll())) await mergeNotes(folder.credentials, added)
+  if (added && folder.roll()) await mergeNotes(folder.credentials, added)
 }
 
 function isMissingOrDamaged(path: string): Promise<boolean> {
   return readInput(path, HANDOVER_BYTES_MAX).then(
     ({ length }) => length === 0,
-    (error: unknown) => isFailure(error, 'file-not-found') || isFailure(error, 'desk-damaged'),
+    (error: unknown) => isFailure(error, 'file-not-found', 'desk-damaged'),
   )
 }
 

@@ -15,16 +15,14 @@ import { acceptedCodes } from '../voters/code-sets.ts'
 
 /** Returns the editions, oldest first. A copy without an accepted roll is included only if it is `visited`. */
 export async function loadEditions(
-  { network, folder: desk }: Desk,
+  desk: Desk,
   visited: PublishedElection,
 ): Promise<readonly PublishedElection[]> {
   const resolve = async (id: string): Promise<PublishedElection> => {
     if (id === visited.folder.uuid) return visited
-    const edition = await resolveElection(network!, new ElectionFolder(desk, id))
-    const { folder } = edition.acceptedRoll
-      ? await acceptedCodes(edition.folder, edition.acceptedRoll)
-      : edition
-    return { ...edition, folder }
+    const edition = await resolveElection(desk.network!, folderOf(desk, id))
+    const { folder, acceptedRoll } = edition
+    return acceptedRoll ? { ...edition, folder: (await acceptedCodes(folder, acceptedRoll)).folder } : edition
   }
 
   const first = await resolve(visited.voteId)

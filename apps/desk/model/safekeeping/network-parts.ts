@@ -13,7 +13,7 @@ import { GENESIS_BYTES_MAX } from '../../../office/base/limits.ts'
 import { STRINGS } from '../../store/json-file.ts'
 import { type Desk, presentSettings } from '../desk.ts'
 
-const [GENESIS, CHECKPOINT, SETTINGS] = ['genesis.json', 'checkpoint.json', 'desk.json']
+
 const ADDRESSES = z.object({
   peers: STRINGS,
   page: STRINGS,
@@ -30,18 +30,25 @@ export interface CarriedNetwork {
 export async function networkParts(desk: Desk): Promise<HandoverFiles> {
   const { networkId, checkpoint } = desk.network!.trust
   return {
-    [GENESIS]: await readInput(desk.folder.genesisPath, GENESIS_BYTES_MAX),
-    [SETTINGS]: utf8(JSON.stringify(ADDRESSES.parse(await presentSettings(desk)))),
-    ...(checkpoint && { [CHECKPOINT]: encodeCheckpointFile(networkId, checkpoint) }),
+    'genesis.json': await readInput(desk.folder.genesisPath, GENESIS_BYTES_MAX),
+    'desk.json': utf8(JSON.stringify(ADDRESSES.parse(await presentSettings(desk)))),
+    ...(checkpoint && { 'checkpoint.json': encodeCheckpointFile(networkId, checkpoint) }),
   }
+}
+
+/** Returns the parts whose names begin with `prefix`, under the rest of their names. */
+export function partsBelow(parts: HandoverFiles, prefix: string): readonly (readonly [string, Uint8Array])[] {
+  return Object.entries(parts).flatMap(([name, bytes]) =>
+    name.startsWith(prefix) ? [[name.slice(prefix.length), bytes] as const] : [],
+  )
 }
 
 /** Returns the network that the file's sender names; undefined if an older desk has made the file. */
 export function networkIn(parts: HandoverFiles): CarriedNetwork | undefined {
-  const { [GENESIS]: genesis, [CHECKPOINT]: changes, [SETTINGS]: addresses } = parts
+  const { 'genesis.json': genesis, 'checkpoint.json': changes, 'desk.json': addresses } = parts
   const settings = addresses && ADDRESSES.safeParse(unicodeJson(addresses)).data
-  if (genesis === undefined || settings === undefined) return undefined
+  if (!genesis || !settings) return undefined
   const founding = { genesis: orFail(parseGenesis(genesis)), networkId: networkIdOf(genesis) }
   const checkpoint = changes && orFail(parseAndVerifyCheckpoint(changes, founding))
-  return { genesis, settings, trust: { ...founding, ...(checkpoint && { checkpoint }) } }
+  return { genesis, settings, trust: { ...founding, ...present({ checkpoint }) } }
 }

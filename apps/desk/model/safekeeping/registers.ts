@@ -45,12 +45,12 @@ export function partNames({ papers }: PublishedElection): readonly string[] {
 }
 
 /** Returns the paths of the maker's files by their names; none unless this desk has them all. */
-export async function findMakersFiles(edition: PublishedElection): Promise<ReadonlyMap<string, string>> {
+export async function findMakersFiles(edition: PublishedElection): Promise<Map<string, string>> {
   const { folder, acceptedRoll } = edition
-  const isOwn = acceptedRoll === undefined || (await findMadeRoll(edition)) !== undefined
-  const pathOf = (name: string): string =>
-    isOwn ? join(folder.credentials, name) : receivedPath(folder, acceptedRoll, name)
-  const files = new Map(partNames(edition).map((name) => [name, pathOf(name)]))
+  const isOwn = !acceptedRoll || (await findMadeRoll(edition))
+  const files = new Map(
+    partNames(edition).map((name) => [name, isOwn ? join(folder.credentials, name) : receivedPath(folder, acceptedRoll!, name)]),
+  )
   return files.values().every(existsSync) ? files : new Map()
 }
 
@@ -60,7 +60,7 @@ export async function packRegisters(desk: Desk, named: PublishedElection): Promi
   for (const edition of await loadEditions(desk, named)) {
     const { folder, acceptedRoll = await findMadeRoll(edition) } = edition
     const prefix = edition === named ? '' : `${folder.uuid}/`
-    const files = new Map(await findMakersFiles(edition))
+    const files = await findMakersFiles(edition)
     const motions = acceptedRoll && findMotions(folder, fromHex(acceptedRoll)!)
     if (motions) files.set(MOTIONS_FILE, motions)
     for (const [name, path] of files) parts[prefix + name] = await readInput(path, REGISTERS_BYTES_MAX)
@@ -143,9 +143,8 @@ export async function takeRegisters(
   let isUseful = false
   for (const edition of await loadEditions(desk, election)) {
     const prefix = edition.folder.uuid === file.named ? '' : `${edition.folder.uuid}/`
-    const ofEdition = Object.entries(file.parts).filter(([name]) => name.startsWith(prefix))
-    const parts = Object.fromEntries(ofEdition.map(([name, bytes]) => [name.slice(prefix.length), bytes]))
-    if (edition.acceptedRoll === undefined || partNames(edition).some((name) => !(name in parts))) continue
+    const parts = Object.fromEntries(partsBelow(file.parts, prefix))
+    if (!edition.acceptedRoll || !partNames(edition).every((name) => name in parts)) continue
 
     isUseful = true
     if ((await findMakersFiles(edition)).size === 0) await takeEdition(edition, { ...file, parts })
@@ -186,7 +185,7 @@ async function takeEdition(
         }),
   )
 
-  if ((await wholeRegister(edition)) === undefined) await folder.progress.set({ isHandedBack: true })
+  if (!(await wholeRegister(edition))) await folder.progress.set({ isHandedBack: true })
   for (const { roll, lines } of new Set([...checked.values(), whole])) {
     const people = lines.map((line) => ({ ...line, credential: toHex(line.credentialOf()) }))
     await storeRegister(folder, roll.hash, people)

@@ -45,16 +45,10 @@ export async function restoreVote(
   const expected = isBackup ? { step, registrars: [opener.publicKey] } : { step: 'roll', registrars: seated }
   const parts = openHandover(file, { networkId, election: named, ...expected }, opener)
 
-  const handedBack = {
-    named,
-    parts,
-    registrar: key.publicKey,
-    isTrusted: isTrusted || equalBytes(sender, key.publicKey),
-  }
+  const registrar = key.publicKey
   await desk.keyring.holding(key, async () => {
-    await (isBackup
-      ? restoreBackup(desk, election, parts, opener, key)
-      : takeRegisters(desk, election, handedBack))
+    if (isBackup) await restoreBackup(desk, election, parts, opener, key)
+    else await takeRegisters(desk, election, { named, parts, registrar, isTrusted: isTrusted || equalBytes(sender, registrar) })
     await recoverTicks(desk, election.voteId)
   })
 }

@@ -25,7 +25,7 @@ export async function loadSafekeeping(
 ): Promise<SafekeepingStatus | undefined> {
   if (registrar === undefined || desk.network!.isPractice) return undefined
   const allEditions = await loadEditions(desk, election)
-  const editions = allEditions.filter(({ acceptedRoll }) => acceptedRoll !== undefined)
+  const editions = allEditions.filter(({ acceptedRoll }) => acceptedRoll)
   if (editions.length === 0) return undefined
   if (settles) await deleteDuplicateCodes(editions)
 
@@ -38,9 +38,8 @@ export async function loadSafekeeping(
     const { destroyed } = await loadAfterwards(folder)
     const isExpected =
       includesBytes(rolls[0]!.signers, registrar) || !includesBytes(slowest!.draftedRegistrars, registrar)
-    if (await wholeRegister(edition)) registers.add('held')
-    else if (destroyed.register !== undefined) registers.add('deleted')
-    else registers.add(isExpected ? 'lost' : 'absent')
+    const lacking = destroyed.register ? 'deleted' : isExpected ? 'lost' : 'absent'
+    registers.add((await wholeRegister(edition)) ? 'held' : lacking)
 
     isDeleted ||= destroyed.codes !== undefined
     const version = await codesVersion(edition)

@@ -21,11 +21,12 @@ import {
 } from '../../store/draft.ts'
 import { storeFile } from '../../store/draft-files.ts'
 import { type FieldPosition, shownNumber } from '../draft/field-errors.ts'
+import { type FieldReader, writerAt } from '../draft/numbered.ts'
 import type { AmendedForm } from '../draft/paste.ts'
 import { type SubmittedForm, type UploadedFile, withFields } from '../forms.ts'
-import { actions, link, type PageContent, quiet, stack } from '../frame/components.ts'
+import { actions, link, type PageContent, quiet } from '../frame/components.ts'
 import { errorText } from '../frame/errors.ts'
-import { button, checkbox, field, foldedFields, hidden, rowButton } from '../frame/fields.ts'
+import { button, field, foldedFields, hidden, rowButton } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 import { PICTURE_FILE, pictureHtml, pictureIn } from './parts.ts'
 import { draftDocumentLink } from './shown.ts'
@@ -47,8 +48,8 @@ export function profileFields(
   const t = texts.look
   const { statement = '', picture = '' } = profileOf(answer)
   const number = shownNumber(position)
-  const text = `statement-${position.join('-')}`
-  const stored = `picture-${position.join('-')}`
+  const draw = writerAt(position.join('-'), errors)
+  const stored = draw.nameOf('picture')
   const label = t.picture({ number })
   const [excerpt] = plainProse(statement).split('\n')
 
@@ -58,13 +59,10 @@ export function profileFields(
     statement && html`<span class="quiet excerpt" dir="auto" aria-hidden="true">${excerpt}</span>`,
   ]
   const content = [
-    field(
-      { name: text, label: t.statement({ number }), hint: t.markdownHint, value: statement, lines: 4 },
-      errors,
-    ),
+    draw.input('statement', t.statement({ number }), statement, { hint: t.markdownHint, lines: 4 }),
     hidden(stored, picture),
     field({ name: `${stored}-file`, label, hint: t.pictureHint, ...PICTURE_FILE }, errors),
-    picture !== '' && button(`${label}: ${texts.draft.remove}`, `drop-${stored}`, 'plain'),
+    picture && button(`${label}: ${texts.draft.remove}`, `drop-${stored}`, 'plain'),
     ofProject,
   ]
 
@@ -72,29 +70,20 @@ export function profileFields(
 }
 
 /** Draws the fields for all pictures of question `i`, for its document and for its order. */
-export function presentationFields(texts: Texts, i: number, view: FilesView): Html {
-  const t = texts.look
-  const name = `pictures-${i + 1}`
-  const more = { ...PICTURE_FILE.more, multiple: true }
-  const pictures = field(
-    { name, label: t.picturesLabel, hint: t.picturesHint, type: 'file', more },
-    view.errors,
-  )
-  return stack([
-    foldedFields(t.pictures, pictures),
-    documentFields(texts, i, view),
-    checkbox(`random-${i + 1}`, t.randomOrder, view.draft.questions[i]!.randomOrder === true),
-  ])
-}
-
-function documentFields(texts: Texts, i: number, { draft, errors }: FilesView): Html {
+export function presentationFields(texts: Texts, i: number, { draft, errors }: FilesView): PageContent {
   const t = texts.look
   const { remove } = texts.draft
-  const { document } = draft.questions[i]!
-  const stored = `document-${i + 1}`
+  const { document, randomOrder } = draft.questions[i]!
+  const draw = writerAt(i + 1, errors)
+  const stored = draw.nameOf('document')
   const hint = t.documentHint({ megabytes: MAX_DOCUMENT_BYTES / 2 ** 20 })
 
-  const content = [
+  const more = { ...PICTURE_FILE.more, multiple: true }
+  const pictures = field(
+    { name: draw.nameOf('pictures'), label: t.picturesLabel, hint: t.picturesHint, type: 'file', more },
+    errors,
+  )
+  const ofDocument = [
     field(
       { name: `${stored}-file`, label: t.document, hint, type: 'file', more: { accept: 'application/pdf' } },
       errors,
@@ -109,42 +98,37 @@ function documentFields(texts: Texts, i: number, { draft, errors }: FilesView): 
     ],
   ]
 
-  const summary = [t.addDocument, document && html` ${quiet(userText(document.name))}`]
-  return foldedFields(summary, content)
+  return [
+    foldedFields(t.pictures, pictures),
+    foldedFields([t.addDocument, document && [' ', quiet(userText(document.name))]], ofDocument),
+    draw.box('random', t.randomOrder, randomOrder === true),
+  ]
 }
 
 /** Reads these fields and the answers. `rows` has the numbers that the answers have in the form. */
-export function presentationFrom(
-  form: SubmittedForm,
-  number: number,
-  rows: readonly number[],
-): DraftPresentation {
-  const file = pathIn(form, `document-${number}`)
+export function presentationFrom(read: FieldReader, rows: readonly number[]): DraftPresentation {
+  const file = pathIn(read, 'document')
   return {
-    answers: answersFrom(form, `${number}`, rows),
-    ...(file !== '' && { document: { file, name: form.text(`document-${number}-name`) || 'PDF' } }),
-    ...(form.isYes(`random-${number}`) && { randomOrder: true }),
+    answers: answersFrom(read, rows),
+    ...(file && { document: { file, name: read.form.text(`${read.nameOf('document')}-name`) || 'PDF' } }),
+    ...(read.isYes('random') && { randomOrder: true }),
   }
 }
 
-/** Reads the answers of a question (`1`), or the candidates of a party list (`1-2`). */
-export function answersFrom(
-  form: SubmittedForm,
-  parent: string,
-  rows: readonly number[],
-): readonly DraftAnswer[] {
-  return rows.map((row): DraftAnswer => {
-    const name = form.text(`answer-${parent}-${row}`)
-    const statement = form.text(`statement-${parent}-${row}`)
-    const picture = pathIn(form, `picture-${parent}-${row}`)
+/** Reads the answers of a question, or the candidates of a party list. */
+export function answersFrom(parent: FieldReader, rows: readonly number[]): readonly DraftAnswer[] {
+  return rows.map(parent.row).map((read): DraftAnswer => {
+    const name = read.text('answer')
+    const statement = read.text('statement')
+    const picture = pathIn(read, 'picture')
     return statement || picture
       ? { name, ...(statement && { statement }), ...(picture && { picture }) }
       : name
   })
 }
 
-function pathIn(form: SubmittedForm, name: string): string {
-  return form.does === `drop-${name}` ? '' : form.text(name)
+function pathIn({ form, nameOf, text }: FieldReader, key: string): string {
+  return form.does === nameOf(`drop-${key}`) ? '' : text(key)
 }
 
 /** Stores the chosen files, and puts their paths into the form. A refused file replaces nothing. */
@@ -181,8 +165,10 @@ export async function storeUploads(
 
 /** Returns the frame of the pictures of question `i`, if it is a budget. */
 export function frameIn(draft: DraftContent, i: number): PictureFrame | undefined {
-  const isBudget = 'budget' in (draft.questions[i] ?? {})
-  return isBudget ? findProjectFrame(listPaperQuestions(draft, i), draft.translations) : undefined
+  if (!('budget' in fieldsIn(draft.questions[i]))) return undefined
+  const starts = paperStarts(draft)
+  const ofPaper = draft.questions.slice(starts.findLast((start) => start <= i), starts.find((start) => start > i))
+  return findProjectFrame(ofPaper, draft.translations)
 }
 
 /** Prepares and stores an upload. Returns its path from `directory`, or a message that names the file. */
@@ -193,15 +179,10 @@ export async function storeUpload(
   { name, bytes }: UploadedFile,
   frame?: PictureFrame,
 ): Promise<Result<string, CodedError>> {
-  const refused = (reason: string): Result<never, CodedError> => refuse('file-refused', `${name}: ${reason}`)
   try {
-    const file = await prepareFile(role, bytes, frame)
-    if (file.ok) return ok(await storeFile(directory, file.value.bytes, `.${file.value.extension}`))
-    const { code } = file.error
-    return refused(
-      texts.look.refusals[code === 'picture-heic' || code === 'picture-svg' ? 'not-a-picture' : code],
-    )
+    const file = orFail(await prepareFile(role, bytes, frame))
+    return ok(await storeFile(directory, file.bytes, `.${file.extension}`))
   } catch (error) {
-    return refused(errorText(texts, error))
+    return refuse('file-refused', `${name}: ${errorText(texts, error)}`)
   }
 }

@@ -66,6 +66,11 @@ export function addPictures(
     const before = await folder.draft.read()
     for (const [i, question] of before.questions.entries()) {
       const answers = namesOf(profilesOf(question))
+      // The positions that the form gives to these answers.
+      const rows = answersOf(question).flatMap((answer, k) => [
+        k + 1,
+        ...namesOf(profileOf(answer).candidates).map((_, n) => `${k + 1}-${n + 1}`),
+      ])
       const ofQuestion = pictures.filter((picture) => picture.question === i)
       const names = listNames(ofQuestion)
       const owners = matchPictures(names, answers).map(
@@ -73,7 +78,7 @@ export function addPictures(
           answers.find((name) => name && nameKey(name) === nameKey(ofQuestion[n]!.answer ?? '')) ?? owner,
       )
       const files = names.filter((_, n) => owners[n] === undefined).join(', ')
-      if (files !== '') errors[`pictures-${i + 1}`] = texts.look.unmatched({ files })
+      if (files) errors[`pictures-${i + 1}`] = texts.look.unmatched({ files })
 
       for (const [n, picture] of ofQuestion.entries()) {
         const answer = owners[n]
@@ -82,18 +87,12 @@ export function addPictures(
         const path = await storeUpload(texts, folder.path, 'picture', picture, frameIn(before, i))
         if (path.ok) await folder.draft.change((draft) => withPicture(draft, i, answer, path.value))
         else
-          errors[`picture-${i + 1}-${numberRows(question)[answers.indexOf(answer)]}-file`] = path.error.detail
+          errors[`picture-${i + 1}-${rows[answers.indexOf(answer)]}-file`] = path.error.detail
       }
     }
   })
 }
 
-/** Returns the numbers that the form gives to a question's answers, in the order of `profilesOf`. */
-function numberRows(question: DraftQuestion): readonly string[] {
-  return answersOf(question)
-    .map(profileOf)
-    .flatMap(({ candidates = [] }, k) => [`${k + 1}`, ...candidates.map((_, n) => `${k + 1}-${n + 1}`)])
-}
 
 function withPicture(draft: DraftContent, i: number, name: string, picture: string): DraftContent {
   const question = draft.questions[i]

@@ -60,7 +60,7 @@ export const draftAppearancePage: DeskPage = electionPage({
   show: async (request, election) => {
     const content = await election.folder.draft.read()
     if (isSent(election, content, request.now)) return goToPage('draft', election.uuid)
-    const isForAll = (await loadOwnOrganiser(request.folder)) === undefined
+    const isForAll = !(await loadOwnOrganiser(request.folder))
     return drawAppearance(request, { organiser: content.organiser, draft: election.folder, isForAll })
   },
   submit: async (request, election, form) =>
@@ -85,7 +85,7 @@ async function drawAppearance(
   const fields = [
     draft && hidden('election', draft.uuid),
     namedField(t, 'name', name, errors),
-    namedField(t, 'colour', colour, errors, { more: { class: 'amount' } }),
+    namedField(t, 'colour', colour, errors, SHORT_TEXT),
     html`<input type="color" data-picks="colour" aria-label="${t.pick}" hidden>`,
     hidden('logo', logo),
     field({ name: 'newLogo', label: t.logo, hint: t.pictureHint, ...PICTURE_FILE }, errors),
@@ -94,7 +94,7 @@ async function drawAppearance(
     actions(
       button(texts.save, 'save'),
       darker && button([swatch(darker), t.darken], 'darken', 'secondary'),
-      logo !== '' && button(`${t.logo}: ${texts.draft.remove}`, 'drop-logo', 'plain'),
+      logo && button(`${t.logo}: ${texts.draft.remove}`, 'drop-logo', 'plain'),
     ),
   ]
 
@@ -125,10 +125,16 @@ async function submit(
   const root = new DraftField()
   if (organiser?.name) checkLabel(organiser.name, root.at('organiser', 'name'))
   checkTelephone(telephone, root)
+  const t = texts.look
+  const colour = organiser?.colour ?? ''
+  const darker = darkerShade(colour)
   const errors = {
     ...toFieldErrors(texts, root.problems),
-    ...(organiser && findMistakes(organiser, texts)),
-    ...(logo?.ok === false && { newLogo: logo.error.detail }),
+    ...errorsIn({
+      name: organiser?.name === '' && t.noName,
+      colour: darker ? t.pale({ colour: darker }) : colour && !COLOUR.test(colour) && `${t.colour}: ${t.colourHint}`,
+      newLogo: logo?.ok === false && logo.error.detail,
+    }),
   }
 
   const view = {
@@ -136,15 +142,14 @@ async function submit(
     draft,
     town,
     errors,
-    isForAll: draft === undefined || form.isYes('forAll'),
+    isForAll: !draft || form.isYes('forAll'),
   }
   if (hasErrors(errors)) return drawAppearance(request, view)
 
   if (town) await desk.settings.set(town)
   await draft?.draft.set({ organiser })
   if (view.isForAll) {
-    const copy = await carryOrganiser(organiser, { from: path, to: desk.path })
-    await organiserFile(desk).change(() => ({ organiser: copy }))
+    await organiserFile(desk).set({ organiser: await carryOrganiser(organiser, { from: path, to: desk.path }) })
   }
 
   if (form.does !== 'save') return drawAppearance(request, view)
@@ -160,8 +165,8 @@ function organiserFrom(form: SubmittedForm, logo: string): DraftOrganiser | unde
   const colour = (form.does === 'darken' && darkerShade(typed)) || typed
   const organiser = {
     name: form.text('name').replace(/\s+/g, ' '),
-    ...(colour !== '' && { colour }),
-    ...(logo !== '' && form.does !== 'drop-logo' && { logo }),
+    ...(colour && { colour }),
+    ...(logo && form.does !== 'drop-logo' && { logo }),
   }
   return Object.values(organiser).some(Boolean) ? organiser : undefined
 }
@@ -174,13 +179,3 @@ function darkerShade(colour: string): string | undefined {
   return COLOUR.test(colour) && light !== colour ? light : undefined
 }
 
-function findMistakes({ name, colour = '' }: DraftOrganiser, texts: Texts): FieldErrors {
-  const t = texts.look
-  const darker = darkerShade(colour)
-  return errorsIn({
-    name: name === '' && t.noName,
-    colour: darker
-      ? t.pale({ colour: darker })
-      : colour !== '' && !COLOUR.test(colour) && `${t.colour}: ${t.colourHint}`,
-  })
-}

@@ -59,23 +59,21 @@ export async function fetchAppearance(network: NetworkCache, member: Member): Pr
 
   const key = JSON.stringify([member.uuid, appearance])
   const missing: DeskAppearance = { isIncomplete: true }
-  const files =
-    fetched.get(key) ??
-    fetchLook(network, member).catch(() => {
+  const files = getOrInsert(fetched, key, async () => {
+    try {
+      // The documents are checked, but are too large to keep.
+      const { logo, booklet } = await fetchPublished(await network.client(), member)
+      return { logo, booklet }
+    } catch {
       fetched.delete(key)
       return missing
-    })
-  fetched.set(key, files)
+    }
+  })
 
   const patience = network.silentSince === undefined ? READING_WAIT_MS : SILENT_WAIT_MS
   return { appearance, documentAt, ...(await Promise.race([files, wait(patience, missing, { ref: false })])) }
 }
 
-async function fetchLook(network: NetworkCache, member: Member): Promise<DeskAppearance> {
-  // The documents are checked, but are too large to keep.
-  const { logo, booklet } = await fetchPublished(await network.client(), member)
-  return { logo, booklet }
-}
 
 /** Serves the document of a published question, as the network has it. */
 export const documentPage: DeskPage = {

@@ -38,10 +38,12 @@ const TIMES = { opensAt: 'opens', closesAt: 'closes', latestClosing: 'latest', e
 const NUMBERED = ['question-empty', 'answer-empty', 'answers-same', 'answers-few', 'grades-few']
 
 export function stepOf({ field: [key = 'questions'] = [] }: Problem): FormStep {
-  const isAmong = (...keys: readonly string[]): boolean => keys.includes(`${key}`)
-  if (isAmong('name', 'description', 'telephone', 'opensAt', 'closesAt')) return 'details'
-  if (isAmong('questions', 'paperHeads', 'translations')) return 'ballot'
-  return isAmong('electorates', 'exchange', 'quorum', 'eligible', 'weightScale') ? 'voters' : 'letters'
+  const name = `${key}`
+  if (['name', 'description', 'telephone', 'opensAt', 'closesAt'].includes(name)) return 'details'
+  if (['questions', 'paperHeads', 'translations'].includes(name)) return 'ballot'
+  return ['electorates', 'exchange', 'quorum', 'eligible', 'weightScale'].includes(name)
+    ? 'voters'
+    : 'letters'
 }
 
 /** Returns the first message for each form field that has a problem. */
@@ -52,72 +54,79 @@ export function toFieldErrors(
 ): FieldErrors {
   const errors: Record<string, string> = {}
   for (const problem of problems) {
-    const parts = [findLabel(texts, problem), translate(problem.message, texts.tag)]
-    errors[findFieldName(problem, draft)] ??= parts.filter(Boolean).join(': ')
+    const numbers = (problem.field ?? []).flatMap((key) => (typeof key === 'number' ? key + 1 : []))
+    const parts = [findLabel(texts, problem, numbers), translate(problem.message, texts.tag)]
+    errors[findFieldName(problem, numbers, draft)] ??= parts.filter(Boolean).join(': ')
   }
   return errors
 }
 
-function listNumbers({ field = [] }: Problem): readonly number[] {
-  return field.flatMap((key) => (typeof key === 'number' ? key + 1 : []))
-}
-
-function findFieldName(problem: Problem, draft: Partial<DraftContent>): string {
-  const key = problem.field?.findLast((part) => typeof part === 'string') ?? ''
-  const numbers = listNumbers(problem)
+/** `numbers` are the positions in the problem's path. They count from 1. */
+function findFieldName(
+  { code, field = [] }: Problem,
+  numbers: readonly number[],
+  draft: Partial<DraftContent>,
+): string {
+  const keys = field.filter((part) => typeof part === 'string')
+  const key = keys.at(-1) ?? ''
   const [number = 0] = numbers
 
-  if (problem.code === 'reopening-invalid' && !draft.latestClosing) return 'has-latest'
+  if (code === 'reopening-invalid' && !draft.latestClosing) return 'has-latest'
   if (key in TIMES) {
     const time = key as keyof typeof TIMES
-    const isDateRight = problem.code.startsWith('time-') && partsOf(textIn(draft[time])).date !== ''
+    const isDateRight = code.startsWith('time-') && partsOf(textIn(draft[time])).date
     return `${TIMES[time]}-${isDateRight ? 'time' : 'date'}`
   }
-
   if (key === 'questions' && number === 0) return ''
-  if (problem.code === 'amount-unclear') return `amounts-${number}`
-  const ofBudget = findBudgetField(problem, draft)
-  if (ofBudget) return ofBudget
-  if (key === 'document') return `document-${number}-name`
-  if (key === 'majority' && numbers.length === 1) return `needs-${number}`
+
+  const ofQuestion = (name: string): string => `${name}-${number}`
+  if (code === 'amount-unclear') return ofQuestion('amounts')
   const question = draft.questions?.[number - 1]
-  if (key === 'seats' && question && isCounted(bareOf(question))) return `seats-${number}`
-  if (key !== 'tieOrder') return [NAMES[key] ?? key, ...numbers].join('-')
-  return `${'budget' in (question ?? {}) ? 'budgetTies' : 'ties'}-${number}-order`
+  
+
+  const ofBudget = keys[0] === 'questions' && findBudgetField(code, keys.slice(1), numbers, fieldsIn(question))
+  if (ofBudget) return ofBudget
+  if (key === 'document') return `${ofQuestion(key)}-name`
+  if (key === 'majority' && numbers.length === 1) return ofQuestion('needs')
+  if (key === 'seats' && question && isCounted(bareOf(question))) return ofQuestion(key)
+  if (key === 'tieOrder') return `${ofQuestion('budget' in fieldsIn(question) ? 'budgetTies' : 'ties')}-order`
+  return [NAMES[key] ?? key, ...numbers].join('-')
 }
 
-/** Finds the field of a budget's points, limits or categories. */
-function findBudgetField(problem: Problem, draft: Partial<DraftContent>): string | undefined {
-  const [root, key, ...inner] = (problem.field ?? []).filter((part) => typeof part === 'string')
-  const numbers = listNumbers(problem)
-  const [number = 0] = numbers
-  if (root !== 'questions') return undefined
+/** Finds the field of a budget's points, limits or categories. `keys` are the names in its path below the question. */
+function findBudgetField(
+  code: string,
+  keys: readonly string[],
+  numbers: readonly number[],
+  { budget, ballot, min }: Readonly<Record<string, unknown>>,
+): string | undefined {
+  const [key = '', inner] = keys
+  const named = (words: readonly string[], depth = 1): string =>
+    [words.join(' ').replace(/ ./g, (next) => next.trim().toUpperCase()), ...numbers.slice(0, depth)].join('-')
 
-  const camel = (...parts: readonly unknown[]): string =>
-    parts.join(' ').replace(/ ./g, (next) => next.trim().toUpperCase())
-  const { budget, ballot, min } = fieldsIn(draft.questions?.[number - 1])
-  if (ballot === 'points' && (key === 'min' || key === 'max')) return `${camel('points', key)}-${number}`
-  if (key === 'min' && budget !== undefined && (min === 0 || min === 1)) return `leastProjects-${number}`
-  if (key === 'equalShares') return `ballot-${number}`
-  if (key !== 'spending' && key !== 'categories' && key !== 'exclusive') return undefined
-  return inner.length === 0 || problem.code === 'ballot-unfit'
-    ? `${key}-${number}`
-    : [camel(key, ...inner), ...numbers].join('-')
+  if (ballot === 'points' && (key === 'min' || key === 'max')) return named(['points', key])
+  if (key === 'min' && budget !== undefined && (min === 0 || min === 1)) return named(['leastProjects'])
+  if (key === 'equalShares') return named(['ballot'])
+  if (!['spending', 'categories', 'exclusive'].includes(key)) return undefined
+  return inner && code !== 'ballot-unfit' ? named(keys, numbers.length) : named([key])
 }
 
 /** Names a problem's field for the list of errors, unless its message does. */
-function findLabel({ draft: t, decision }: Texts, problem: Problem): string | undefined {
-  const { code, field: [key] = [] } = problem
-  const numbers = listNumbers(problem)
+function findLabel(
+  { draft: t, decision }: Texts,
+  { code, field: [key, , setting] = [] }: Problem,
+  numbers: readonly number[],
+): string | undefined {
+  const [number, answer] = numbers
   const isText = code.startsWith('text-')
 
   if (isText && (key === 'name' || key === 'description')) return t[key]
   if (code.startsWith('time-') && (key === 'opensAt' || key === 'closesAt'))
     return key === 'opensAt' ? t.opens : t.closes
-  if (key !== 'questions' || numbers[0] === undefined || NUMBERED.includes(code)) return undefined
-  if (code.startsWith('amount-') && ['budget', 'costs'].includes(`${problem.field![2]}`))
-    return numbers[1] === undefined ? decision.budget : decision.cost({ number: numbers[1] })
-  return isText && numbers.length > 1 && problem.field![2] !== 'categories'
+  if (key !== 'questions' || !number || NUMBERED.includes(code)) return undefined
+  if (code.startsWith('amount-') && (setting === 'budget' || setting === 'costs'))
+    return answer ? decision.cost({ number: answer }) : decision.budget
+  return isText && answer && setting !== 'categories'
     ? t.answer({ number: shownNumber(numbers) })
-    : t.questionOf({ number: numbers[0] })
+    : t.questionOf({ number })
 }

@@ -9,36 +9,45 @@ import { selectTranslations } from '../../../office/importing/drafts/translation
 import { translatableTexts } from '../../model/draft.ts'
 import { followDates } from '../../model/draft-editing.ts'
 import {
+  ACCESSES,
+  accessOf,
   createQuestion,
   type DraftContent,
   draftContent,
+  fieldsIn,
   NEW_HEAD,
   NO_HEAD,
+  optionalNumber,
   TEMPLATES,
+  textIn,
 } from '../../store/draft.ts'
 import { oneOf } from '../../store/lists.ts'
 import { drawOrganiser, uploading } from '../appearance/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, block, facts, type PageContent, paragraph } from '../frame/components.ts'
-import { button, electionForm, foldedFields, hidden, selectField } from '../frame/fields.ts'
+import {
+  button,
+  COUNT,
+  choices,
+  electionForm,
+  field,
+  foldedFields,
+  hidden,
+  selectField,
+} from '../frame/fields.ts'
 import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { namedField } from '../parts.ts'
 import { paperHeadFrom } from '../series/draft.ts'
 import { drawListFields } from '../voters/mapping/steps.ts'
-import {
-  drawAccessField,
-  drawGroupFields,
-  drawTownFields,
-  takeExchange,
-  takeGroups,
-  takePapers,
-} from './more-fields.ts'
+import { drawGroupFields, drawTownFields, takeGroups, takePapers } from './more-fields.ts'
+import { readerAt } from './numbered.ts'
 import { orderQuestions } from './order.ts'
 import { drawProvisions, type ProvisionsView, takeProvisions } from './provision-fields.ts'
 import { drawQuestions, takeQuestion } from './question.ts'
 import { addAbstention } from './rule-fields.ts'
-import { drawEligibleFields, drawQuorumField, drawScaleField, takeQuorum } from './share-fields.ts'
+import { AMOUNT } from './rule-parts.ts'
+import { drawShareFields, takeShare } from './share-fields.ts'
 import type { FormStep } from './steps.ts'
 import {
   DROP_TRANSLATIONS,
@@ -171,13 +180,13 @@ function readBallot(form: SubmittedForm, _draft: DraftContent, { texts }: Contex
   const papers = orderQuestions(form)
   const questions = papers
     .flatMap((paper) => paper.questions)
-    .map((number) => takeQuestion(addAbstention(form, texts), number, texts.tag))
+    .map((number) => takeQuestion(readerAt(addAbstention(form, texts), number), texts.tag))
   const template = oneOf(TEMPLATES, form.text('template')) ?? 'one'
   if (form.does === 'add-question') questions.push(createQuestion(template, texts.draft))
 
   if (form.text('lists') !== 'papers') return { questions, paperHeads: undefined }
   const heads = papers.flatMap((paper) =>
-    paper.questions.map((_, i) => (i === 0 ? paperHeadFrom(form, paper.head) : NO_HEAD)),
+    paper.questions.map((_, i) => (i === 0 ? paperHeadFrom(readerAt(form, paper.head)) : NO_HEAD)),
   )
   return { questions, paperHeads: questions.map((_, i) => heads[i] ?? NEW_HEAD) }
 }
@@ -187,27 +196,51 @@ function drawElectorate(texts: Texts, { draft, errors, voters }: DraftView): Pag
     voters === undefined
       ? [drawListFields(texts, errors), paragraph(texts.draft.importNow)]
       : [facts([[texts.voters.count, voters]]), submitRow(texts.voters.title, 'voters', 'secondary')]
-  const hasList = voters !== undefined && draft.electorates === undefined
-  const hasScale = draft.weightScale !== undefined
+  const { eligible, weightScale, quorum } = draft
+  const { people = eligible, weight } = fieldsIn(eligible)
+  const { decision: t, enrolment } = texts
+  const accesses = ACCESSES.map((value) => ({ value, ...enrolment.access[value] }))
+  const hasList = voters !== undefined && !draft.electorates
+  const hasScale = weightScale !== undefined
   const rare = [
-    drawAccessField(texts, draft, errors),
-    drawEligibleFields(texts, draft, errors),
-    (!hasList || hasScale) && drawScaleField(texts, draft.weightScale, errors),
+    choices(
+      { name: 'access', legend: enrolment.howToEnter, value: accessOf(draft), options: accesses },
+      errors,
+    ),
+    namedField(t, 'eligible', textIn(people), errors, AMOUNT),
+    field(
+      { name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: textIn(weight), ...AMOUNT },
+      errors,
+    ),
+    // Only an administrator without the list of voters must state the parts of one vote.
+    (!hasList || hasScale) &&
+      field({ name: 'weightScale', ...t.weightScale, value: textIn(weightScale), ...COUNT }, errors),
   ]
 
   return [
     block({ class: 'one-list' }, list),
     draft.corrects === undefined && drawGroupFields(texts, draft, errors),
-    drawQuorumField(texts, draft, errors),
-    foldedFields(texts.draft.more, rare, hasScale || (draft.eligible ?? draft.exchange) !== undefined),
+    drawShareFields(texts, { kind: 'quorum', name: 'quorum', label: t.quorumOfAll, written: quorum }, errors),
+    foldedFields(texts.draft.more, rare, hasScale || (eligible ?? draft.exchange) !== undefined),
   ]
 }
 
 function readElectorate(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
+  const [people, weight, weightScale] = ['eligible', 'eligible-weight', 'weightScale'].map((name) =>
+    optionalNumber(form.text(name)),
+  )
+  // Only the draft's file can state the times of an exchange, so they are kept.
+  const exchanges: Readonly<Record<string, DraftContent['exchange']>> = {
+    'log-in': false,
+    hidden: draft.exchange || true,
+  }
+  const lists = form.text('lists')
   return {
-    ...takeQuorum(form),
-    exchange: takeExchange(form, draft),
-    electorates: takeGroups(form, draft),
-    paperHeads: takePapers(form, draft),
+    quorum: takeShare(form, 'quorum'),
+    eligible: weight === undefined ? people : { people: people ?? '', weight },
+    weightScale,
+    exchange: exchanges[oneOf(ACCESSES, form.text('access')) ?? 'letters'],
+    electorates: lists === 'several' ? takeGroups(form, draft) : undefined,
+    paperHeads: lists === 'papers' ? takePapers(form, draft) : undefined,
   }
 }

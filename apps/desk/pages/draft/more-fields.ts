@@ -1,4 +1,4 @@
-/** The fields of a draft that most clerks leave unchanged: groups of voters, log-ins and the time zone. */
+/** The fields of a draft that most clerks leave unchanged: groups of voters, and the time zone. */
 
 import { utf8 } from '../../../../core/base/bytes.ts'
 import { unique } from '../../../../core/base/lists.ts'
@@ -7,17 +7,16 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { machineTimeZone } from '../../../office/base/format/local-time.ts'
 import {
-  ACCESSES,
-  accessOf,
   type DraftContent,
   draftContent,
+  fieldsIn,
   groupNames,
   linesOf,
   NEW_HEAD,
 } from '../../store/draft.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { block, details, paragraph, stack } from '../frame/components.ts'
+import { block, details, type PageContent, paragraph } from '../frame/components.ts'
 import { choices, field, foldedFields, hidden, labelFor, select } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import type { FieldErrors } from '../page.ts'
@@ -50,9 +49,8 @@ export function drawGroupFields(texts: Texts, draft: DraftContent, errors: Field
   return foldedFields(t.severalLists, fields, value !== 'one')
 }
 
-/** Reads whether there are several ballot papers, and returns a head for each question if so. */
+/** Returns a head for each question, once the clerk has chosen several ballot papers. */
 export function takePapers(form: SubmittedForm, draft: DraftContent): DraftContent['paperHeads'] {
-  if (form.text('lists') !== 'papers') return undefined
   const shown = draftContent.safeParse({ uuid: '', paperHeads: unicodeJson(utf8(form.text('heads'))) }).data
   return draft.paperHeads ?? draft.questions.map((_, i) => shown?.paperHeads?.[i] ?? NEW_HEAD)
 }
@@ -62,13 +60,9 @@ export function takeGroups(
   form: SubmittedForm,
   { electorates = [] }: DraftContent,
 ): DraftContent['electorates'] {
-  if (form.text('lists') !== 'several') return undefined
   return linesOf(form.text('groups'))
     .map((line) => line.replace(/\s+/g, ' '))
-    .map(
-      (name) =>
-        electorates.find((electorate) => typeof electorate !== 'string' && electorate.name === name) ?? name,
-    )
+    .map((name) => electorates.find((electorate) => fieldsIn(electorate).name === name) ?? name)
 }
 
 /** Draws the time zone, which the clerk picks by city, and the telephone number. */
@@ -76,24 +70,22 @@ export function drawTownFields(
   texts: Texts,
   { timeZone: chosen = machineTimeZone(), telephone = '' }: Pick<DeskSettings, 'timeZone' | 'telephone'>,
   errors: FieldErrors,
-): Html {
+): PageContent {
   const t = texts.draft
   const zones = unique([...Intl.supportedValuesOf('timeZone'), 'UTC', chosen])
   const options = zones
-    .map((zone) => ({ value: zone, text: formatZone(zone) }))
+    .map((value) => ({ value, text: formatZone(value) }))
     .sort((a, b) => a.text.localeCompare(b.text))
-  const name = formatOf(texts).zone(chosen)
+  const zone = formatOf(texts).zone(chosen)
 
-  return stack([
+  return [
     paragraph(
-      chosen === machineTimeZone()
-        ? t.ownClocks({ zone: name })
-        : t.otherClocks({ town: townOf(chosen), zone: name }),
+      chosen === machineTimeZone() ? t.ownClocks({ zone }) : t.otherClocks({ town: townOf(chosen), zone }),
       { id: 'clocks' },
     ),
     details(t.changeZone, [labelFor('zone', t.zone), select({ id: 'zone', name: 'zone', chosen, options })]),
     namedField(t, 'telephone', telephone, errors, { more: { inputmode: 'tel' } }),
-  ])
+  ]
 }
 
 /** Returns the city part of a time zone's name, such as Athens for `Europe/Athens`. */
@@ -105,21 +97,4 @@ function townOf(zone: string): string {
 function formatZone(zone: string): string {
   const region = zone.split('/').slice(0, -1).join(', ')
   return region === '' ? zone : `${townOf(zone)} (${region.replaceAll('_', ' ')})`
-}
-
-export function drawAccessField(texts: Texts, draft: DraftContent, errors: FieldErrors): Html {
-  const t = texts.enrolment
-  const options = ACCESSES.map((value) => ({ value, ...t.access[value] }))
-  return choices({ name: 'access', legend: t.howToEnter, value: accessOf(draft), options }, errors)
-}
-
-/**
- * Reads the form field that says how voters get onto the roll. If the draft already has times for its
- * exchange, they are kept, because they can only be set in the draft's file.
- */
-export function takeExchange(form: SubmittedForm, { exchange }: DraftContent): DraftContent['exchange'] {
-  const access = form.text('access')
-  if (access === 'log-in') return false
-  if (access !== 'hidden') return undefined
-  return typeof exchange === 'object' ? exchange : true
 }

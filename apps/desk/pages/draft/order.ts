@@ -6,6 +6,7 @@
 import { collect, without } from '../../../../core/base/lists.ts'
 import { answersOf, type DraftContent, profileOf } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
+import type { FieldReader } from './numbered.ts'
 
 /** Returns the numbers of the form's fields that are named `prefix-1`, `prefix-2` and so on. */
 export function numbersIn({ names }: SubmittedForm, prefix: string): readonly number[] {
@@ -14,7 +15,7 @@ export function numbersIn({ names }: SubmittedForm, prefix: string): readonly nu
 }
 
 /** Whether the clerk has entered anything for an answer, such as `1-3`, or for one of its candidates. */
-export function isRowUsed(form: SubmittedForm, position: string): boolean {
+export function isRowUsed({ form, position }: FieldReader): boolean {
   const pattern = new RegExp(`^(?:answer|statement|picture|cost|category)-${position}(?:-\\d+)?$`)
   return form.names.some((name) => pattern.test(name) && form.text(name) !== '')
 }
@@ -37,21 +38,24 @@ function swapItems<T>(items: readonly T[], at: number, step: number): readonly T
 }
 
 /**
- * Returns the numbers of answers in their new order. `parent` is a question, such as `1`, or one of its party
- * lists, such as `1-2`. A new answer has no fields in the form. Unused rows go when the clerk goes on.
+ * Returns the numbers of answers in their new order. The parent is a question, or one of its party
+ * lists. A new answer has no fields in the form. Unused rows go when the clerk goes on.
  */
-export function orderAnswers(form: SubmittedForm, parent: string, language: string): readonly number[] {
-  const prefix = `answer-${parent}`
+export function orderAnswers(
+  { form, position, nameOf, row }: FieldReader,
+  language: string,
+): readonly number[] {
+  const prefix = nameOf('answer')
   const rows = numbersIn(form, prefix)
-  if (form.does === `add-${prefix}`) return [...rows, rows.length + 1]
+  if (form.does === nameOf('add-answer')) return [...rows, rows.length + 1]
   if (/^(?:check|step-\d)$/.test(form.does)) {
-    const used = rows.filter((row) => isRowUsed(form, `${parent}-${row}`))
+    const used = rows.filter((number) => isRowUsed(row(number)))
     // A question needs two answers, and a party list one candidate.
-    return used.length >= (parent.includes('-') ? 1 : 2) ? used : rows
+    return used.length >= (typeof position === 'number' ? 2 : 1) ? used : rows
   }
-  if (form.does === `sort-${parent}`) {
+  if (form.does === nameOf('sort')) {
     const { compare } = new Intl.Collator(language, { numeric: true })
-    return rows.toSorted((a, b) => compare(form.text(`${prefix}-${a}`), form.text(`${prefix}-${b}`)))
+    return rows.toSorted((a, b) => compare(row(a).text('answer'), row(b).text('answer')))
   }
 
   const { verb, item, step } = findPressedButton(form, prefix)
@@ -98,7 +102,7 @@ function listPapers(form: SubmittedForm): readonly PaperOrder[] {
  * focus, so that the Enter key moves it further.
  */
 export function chooseFocus(form: SubmittedForm, { questions }: DraftContent): string | undefined {
-  const does = form.does
+  const { does } = form
   if (does.startsWith('restored-')) return does.replace('restored-', '')
   if (does === 'add-question') return `question-${questions.length}`
   if (/^(upload|drop)-(picture|document)/.test(does)) return `${does.replace(/^\w+-/, '')}-file`

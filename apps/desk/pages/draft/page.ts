@@ -134,7 +134,8 @@ async function submit(
   posted: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, now } = request
-  const { draft: file } = election.folder
+  const { folder } = election
+  const file = folder.draft
   const isQuiet = posted.does === 'quietly'
   const { step = 'ballot', into } = formLocationOf(posted.text('step'), posted.text('into'))
   const address = linkTo('draft', election.uuid, { step, ...(into && { into }) })
@@ -143,7 +144,7 @@ async function submit(
 
   const { form: filled, errors: refused } = isQuiet
     ? { form: posted, errors: {} }
-    : await amendForm(request, election.folder, posted, before)
+    : await amendForm(request, folder, posted, before)
   const uploads = await readProjectUploads(posted, texts, () =>
     applyDraftForm(withFields(filled, { does: 'save' }), before, request),
   )
@@ -151,7 +152,7 @@ async function submit(
   const pictures = [...(await collectPictures(posted)), ...uploads.pictures]
   // Mistakes and pictures refer to the numbers in the form, so with them a button only saves.
   const isHeldUp = hasErrors(errors) || pictures.length > 0 || uploads.lists.size > 0
-  const removed = posted.does === 'restore' ? await loadRemoved(election.folder) : undefined
+  const removed = posted.does === 'restore' ? await loadRemoved(folder) : undefined
   const pressed = removed ? restoreItem(filled, removed) : filled
   const form = isHeldUp ? withFields(filled, { does: 'save' }) : pressed
 
@@ -160,10 +161,9 @@ async function submit(
   const open = Number(form.text('open')) || undefined
   const showAgain = (
     draft: DraftContent,
-    mistakes: FieldErrors,
+    errors: FieldErrors,
     version = versionOf(draft),
-  ): Promise<DeskScreen> =>
-    showForm(request, election, { step, into, form, draft, errors: mistakes, version, open })
+  ): Promise<DeskScreen> => showForm(request, election, { step, into, form, draft, errors, version, open })
 
   const seen = form.text('version')
   let saved: DraftContent | undefined
@@ -183,8 +183,8 @@ async function submit(
   // A note on a list must not cost its pictures. It appears once they are ready.
   if (hasErrors(pictures.length > 0 ? refused : notes)) return showAgain(saved, notes)
 
-  await noteRemoval(election.folder, form)
-  if (pictures.length > 0) await addPictures(request, election.folder, pictures, notes)
+  await noteRemoval(folder, form)
+  if (pictures.length > 0) await addPictures(request, folder, pictures, notes)
   const focus = chooseFocus(form, saved)
   // The first number in an element's id is that of its question.
   const shown = Number(/\d+/.exec(focus ?? '')?.[0] ?? open)

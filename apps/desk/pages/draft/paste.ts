@@ -6,15 +6,17 @@
 import { sumOf } from '../../../../core/base/collections.ts'
 import { MAX_ANSWERS } from '../../../../core/ledger/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { listAmounts } from '../../../office/importing/tables/amounts.ts'
 import { readDelimited } from '../../../office/importing/tables/delimited.ts'
+import { valueIn } from '../../model/failures.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { details } from '../frame/components.ts'
-import { field, selectField } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { submitRow, toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
+import { readerAt, writerAt } from './numbered.ts'
 import { isRowUsed, numbersIn } from './order.ts'
 
 /** What a second column can mean: the rest of the answer, or another field of the answer. */
@@ -36,16 +38,20 @@ export function drawPasteFields(
   { editor: { paste: t } }: Texts,
   number: string,
   meanings: readonly SecondColumn[],
-  { form, errors }: Partial<AmendedForm>,
+  { form, errors }: { readonly form?: SubmittedForm; readonly errors: FieldErrors },
   isOpen = false,
 ): Html {
-  const name = `paste-${number}`
-  const column = `second-${number}`
+  const draw = writerAt(number, errors)
+  const name = draw.nameOf('paste')
   const value = form?.exact(name) ?? ''
-  const options = toOptions(['none', ...meanings], t.meanings)
   const content = [
-    field({ name, label: t.label, hint: t.hint, value, lines: 6 }, errors),
-    selectField({ name: column, label: t.second, chosen: form?.text(column) ?? '', options }),
+    draw.input('paste', t.label, value, { hint: t.hint, lines: 6 }),
+    draw.select(
+      'second',
+      t.second,
+      toOptions(['none', ...meanings], t.meanings),
+      form?.text(draw.nameOf('second')),
+    ),
     submitRow(t.add, name, 'secondary'),
   ]
   return details(t.title, content, isOpen || value !== '')
@@ -56,23 +62,22 @@ export function addPastedAnswers(form: SubmittedForm, { tag, editor: { paste: t 
   const fields: Record<string, string> = {}
   const errors: Record<string, string> = {}
   for (const box of form.names.filter((name) => /^paste(-\d+)+$/.test(name))) {
-    const number = box.replace('paste-', '')
     if (form.text(box) === '') continue
 
-    const last =
-      numbersIn(form, `answer-${number}`).findLast((row) => isRowUsed(form, `${number}-${row}`)) ?? 0
-    const second = form.text(`second-${number}`)
+    const { text, nameOf, row } = readerAt(form, box.replace('paste-', ''))
+    const last = numbersIn(form, nameOf('answer')).findLast((number) => isRowUsed(row(number))) ?? 0
+    const second = text('second')
     const answers = splitAnswers(form.exact(box), second, t)
     if (typeof answers === 'string') errors[box] = answers
-    else if (second === 'cost' && form.text(`decides-${number}`) !== 'budget') errors[box] = t.noBudget
+    else if (second === 'cost' && text('decides') !== 'budget') errors[box] = t.noBudget
     else if (last + answers.length > MAX_ANSWERS)
-      errors[box] = translate(({ draft }) => draft['answers-many']({ max: MAX_ANSWERS }), tag)
+      errors[box] = translate(say.draft['answers-many']({ max: MAX_ANSWERS }), tag)
     else {
       fields[box] = ''
       // The new costs may come from another spreadsheet than those about which the desk has asked.
-      if (second === 'cost') fields[`amounts-${number}`] = ''
+      if (second === 'cost') fields[nameOf('amounts')] = ''
       for (const [k, answer] of answers.entries())
-        for (const [name, text] of Object.entries(answer)) fields[`${name}-${number}-${last + k + 1}`] = text
+        for (const [key, value] of Object.entries(answer)) fields[row(last + k + 1).nameOf(key)] = value
     }
   }
   return { form: withFields(form, fields), errors }
@@ -102,7 +107,7 @@ function findTotal(answers: readonly PastedAnswer[]): number | undefined {
   // A cost such as 12.500 has a larger and a smaller reading.
   for (const reading of [0, -1]) {
     const cents = readings.map((amounts) => Math.round(Number(amounts.at(reading) ?? 0) * 100))
-    const half = sumOf(cents, (amount) => amount) / 2
+    const half = sumOf(cents) / 2
     const index = [cents.length - 1, 0].find((at) => cents[at] === half)
     if (index !== undefined && cents.filter(Boolean).length > 2) return index
   }
@@ -116,10 +121,7 @@ function splitRows(pasted: string): readonly { number: number; cells: readonly s
   const isTable = plain.split('\n').some((line) => line.trim().includes('\t'))
   const text = isTable ? plain : plain.replace(SOFT_BREAKS, '\n')
 
-  if (text.includes('\t')) {
-    const rows = readDelimited(text, '\t')
-    return rows.ok ? rows.value : undefined
-  }
+  if (text.includes('\t')) return valueIn(readDelimited(text, '\t'))
 
   const lines = text.split('\n').map((line) => line.trim())
   // Spreadsheets put a cell of several lines in quotation marks. All other marks belong to the answer.

@@ -2,8 +2,8 @@
 
 import { win32 } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { groupBy, objectFrom } from '../../../../core/base/collections.ts'
-import { compact, unique } from '../../../../core/base/lists.ts'
+import { groupBy, hasFields, objectFrom } from '../../../../core/base/collections.ts'
+import { compact, countDistinct, unique, without } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import {
@@ -27,13 +27,14 @@ import {
   profileOf,
   storedNumber,
 } from '../../store/draft.ts'
+import { listNames } from '../../store/lists.ts'
 import type { LoosePicture } from '../appearance/many-pictures.ts'
 import type { SubmittedForm, UploadedFile } from '../forms.ts'
 import type { PageContent } from '../frame/components.ts'
 import { errorText } from '../frame/errors.ts'
 import { field } from '../frame/fields.ts'
-import { translate } from '../frame/message.ts'
 import type { FieldErrors } from '../page.ts'
+import { translateAll } from '../phrases.ts'
 import { listCategories } from './budget-fields.ts'
 import { numbersIn } from './order.ts'
 import type { QuestionFormView } from './rule-parts.ts'
@@ -49,9 +50,9 @@ export interface ProjectUploads {
   readonly errors: FieldErrors
 }
 
-export function drawProjectFile({ texts, number, errors }: QuestionFormView): PageContent {
+export function drawProjectFile({ texts, draw, errors }: QuestionFormView): PageContent {
   const { label, hint } = texts.budgets.file
-  return field({ name: `projects-${number}`, label, hint, type: 'file', more: { multiple: true } }, errors)
+  return field({ name: draw.nameOf('projects'), label, hint, type: 'file', more: { multiple: true } }, errors)
 }
 
 /**
@@ -81,19 +82,17 @@ export async function readProjectUploads(
 
     if (read) lists.set(number - 1, read.list)
     const notes = [...(read?.notes ?? [])]
-    for (const file of files.filter((one) => one !== list)) {
+    for (const file of without(files, [list!])) {
       const owners = (read?.list.projects ?? []).filter(
         ({ picture }) => nameKey(win32.basename(picture)) === nameKey(file.name),
       )
-      // A browser does not say from which folder a file comes.
-      const paths = unique(owners.map(({ picture }) => win32.normalize(picture).toLowerCase()))
+      const paths = owners.map(({ picture }) => picture)
       const loose = { ...file, question: number - 1 }
-      if (paths.length > 1)
-        notes.push(t.samePictures({ paths: owners.map(({ picture }) => picture).join(', ') }))
-      else
-        pictures.push(
-          ...(owners.length > 0 ? owners.map((owner) => ({ ...loose, answer: owner.name })) : [loose]),
-        )
+      // A browser does not say from which folder a file comes.
+      if (countDistinct(paths, (path) => win32.normalize(path).toLowerCase()) > 1)
+        notes.push(t.samePictures({ paths: paths.join(', ') }))
+      else if (owners.length === 0) pictures.push(loose)
+      else for (const owner of owners) pictures.push({ ...loose, answer: owner.name })
     }
     if (notes.length > 0) errors[name] = unique(notes).join(' ')
   }
@@ -107,26 +106,23 @@ function readList(
   texts: Texts,
 ): { readonly list: ImportedProjects; readonly notes: readonly string[] } | string {
   const t = texts.budgets.file
-  const bare = bareOf(question) as PlainQuestion
+  const bare = fieldsIn(bareOf(question))
   const read = readProjects(bytes, { budget: amountIn(`${bare.budget}`) })
-  if (!read.ok)
-    return 'words' in read.error
-      ? errorText(texts, read.error)
-      : `${errorText(texts, read.error)} (${read.error.detail})`
+  if (!read.ok) return errorText(texts, read.error) + ('words' in read.error ? '' : ` (${read.error.detail})`)
   const own = listProjects(question)
   const projects = matchNamesakes(read.value.projects, own)
   if (typeof projects === 'string') return t.namesakes({ names: projects })
 
-  const hasRules = Object.keys(read.value.proposed).length > 0
+  const hasRules = hasFields(read.value.proposed)
   const isApplied = hasRules && own.length === 0
   const stated = Object.entries({ ...objectFrom(OF_BALLOT, () => undefined), ...read.value.proposed })
-  const rules = isApplied ? stated.filter(([key]) => !(TYPED_FIRST.includes(key) && fieldsIn(bare)[key])) : []
+  const rules = isApplied ? stated.filter(([key]) => !(TYPED_FIRST.includes(key) && bare[key])) : []
   const untouched = fieldsIn(createQuestion('budget', texts.draft))
   const isReplaced = rules.some(
-    ([key, value]) => ![value, untouched[key]].some((one) => isDeepStrictEqual(one, fieldsIn(bare)[key])),
+    ([key, value]) => ![value, untouched[key]].some((one) => isDeepStrictEqual(one, bare[key])),
   )
   const notes = compact([
-    ...read.value.doubts.map((doubt) => translate(doubt, texts.tag)),
+    ...translateAll(texts, read.value.doubts),
     hasRules && !isApplied && t.rulesUnused,
     isReplaced && t.rulesReplaced,
   ])
@@ -153,8 +149,7 @@ function matchNamesakes(
     const isSame = ({ cost, statement }: ListedProject, i: number): boolean =>
       listAmounts(cost).some((amount) => listAmounts(known[i]!.cost).includes(amount)) &&
       (!statement || !known[i]!.statement || nameKey(statement) === nameKey(known[i]!.statement))
-    if (listed.length !== known.length || !listed.every(isSame))
-      return known.map(({ name }) => name).join(', ')
+    if (listed.length !== known.length || !listed.every(isSame)) return listNames(known).join(', ')
     for (const [i, project] of listed.entries())
       matched[projects.indexOf(project)] = { ...project, name: known[i]!.name }
   }
@@ -193,8 +188,13 @@ function addProjects(
     const at = all.findIndex(({ name }) => nameKey(name) === nameKey(project.name))
     const { name = project.name, statement = '', picture = '', categories = [] } = all[at] ?? {}
     const labels = project.categories.length > 0 ? project.categories : categories
-    const fresh = { ...project, name, statement: project.statement || statement, picture, categories: labels }
-    all[at < 0 ? all.length : at] = fresh
+    all[at < 0 ? all.length : at] = {
+      ...project,
+      name,
+      statement: project.statement || statement,
+      picture,
+      categories: labels,
+    }
   }
 
   const joined = joinCategories(all, rules.categories, bare.categories)

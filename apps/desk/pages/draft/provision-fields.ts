@@ -13,7 +13,7 @@ import { DEFAULT_MIN_VOTERS, isYes, makerNameOf } from '../../../office/importin
 import { SWITCH_NAMES } from '../../../office/importing/drafts/schema.ts'
 import { fetchDraftContext } from '../../model/draft-context.ts'
 import { usualLimitsOf } from '../../model/draft-editing.ts'
-import { type DraftContent, paperSetting, storedNumber, textIn } from '../../store/draft.ts'
+import { type DraftContent, optionalNumber, paperSetting, textIn } from '../../store/draft.ts'
 import { hasPublicKey, heldKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { block, heading, list, type PageContent, paragraph, remark } from '../frame/components.ts'
@@ -32,6 +32,7 @@ import { formatOf } from '../frame/format.ts'
 import { toOptions } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
+import { namedField } from '../parts.ts'
 import type { QuestionsView } from './question.ts'
 
 const HOUR_MS = 3_600_000
@@ -44,8 +45,7 @@ export interface ProvisionsView extends QuestionsView {
   readonly printers: Pick<SelectField, 'chosen' | 'options'>
 }
 
-export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent {
-  const { draft, errors, printers } = view
+export function drawProvisions(texts: Texts, { draft, errors, printers }: ProvisionsView): PageContent {
   const t = texts.provisions
   const digits = texts.digits.draft
   const suggested = usualLimitsOf(draft)
@@ -67,25 +67,34 @@ export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent 
   const hasOwnSpares = draft.spares !== 0 && draft.spares !== DEFAULT_TERMS.spares
   const spares = { name: 'spares', ...t.spares, value: hasOwnSpares ? textIn(draft.spares) : '', ...COUNT }
   const asksMaker = printers.options.length > 1 || Boolean(draft.maker)
-  const paper = drawPaperQuestion(texts, view)
-  const printer = selectField({ name: 'printer', label: digits.printer, ...printers })
+  // No answer is chosen at first, because "no" is final once the election is published.
+  const onPaper = paperSetting(draft)
+  const paper = {
+    name: 'paper',
+    legend: texts.ending.paper.question,
+    value: onPaper === undefined ? '' : onPaper ? 'yes' : 'no',
+    options: toOptions(['no', 'yes'], texts.ending.paper),
+  }
+  const hint = joinSentences([
+    t.leastVotersHint,
+    t.minimumHint({ count: DEFAULT_TERMS.leastBallots, early: DEFAULT_MIN_VOTERS }),
+  ])
 
-  const { disposal } = texts
   const rare = [
     drawReopening(texts, draft),
     SWITCH_NAMES.map((name) => option(name, draft[name], name === 'oneBallot' && remark(t.oneBallotHint))),
-    drawMinimum(texts, view),
     field(
       {
-        name: 'keepDays',
-        label: disposal.keepDays,
-        hint: disposal.keepDaysHint,
-        value: textIn(draft.keepDays),
+        name: 'leastBallots',
+        label: texts.publish.leastBallots,
+        hint,
+        value: findStatedMinimum(draft),
         ...COUNT,
       },
       errors,
     ),
-    printer,
+    namedField(texts.disposal, 'keepDays', textIn(draft.keepDays), errors, COUNT),
+    selectField({ name: 'printer', label: digits.printer, ...printers }),
     asksMaker
       ? option('maker', draft.maker ?? (isNew && hasCodes(draft)), remark(t.makerHint))
       : hidden('skips-maker', 'yes'),
@@ -95,7 +104,10 @@ export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent 
   const story = [paragraph(digits.story), paragraph(digits.limits), list(digits.remains)]
 
   return [
-    paper,
+    block({ class: 'option' }, [
+      choices(paper, errors),
+      block({ class: 'if-ticked' }, drawPaperLocation(texts, draft.paperPlace ?? '', errors)),
+    ]),
     heading(t.title),
     paragraph(t.story),
     option('spares', draft.spares ?? (isNew && hasCodes(draft)), field(spares, errors)),
@@ -106,51 +118,24 @@ export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent 
   ]
 }
 
-/** Asks about paper. No answer is chosen at first, because "no" is final once the election is published. */
-function drawPaperQuestion(texts: Texts, { draft, errors }: ProvisionsView): Html {
-  const t = texts.ending.paper
-  const answer = paperSetting(draft)
-  const value = answer === undefined ? '' : answer ? 'yes' : 'no'
-  const options = toOptions(['no', 'yes'], t)
-  return block({ class: 'option' }, [
-    choices({ name: 'paper', legend: t.question, value, options }, errors),
-    block({ class: 'if-ticked' }, drawPaperLocation(texts, draft.paperPlace ?? '', errors)),
-  ])
-}
-
 export function drawPaperLocation({ draft: t }: Texts, value: string, errors: FieldErrors): Html {
   return field({ name: 'paperPlace', label: t.paperPlace, hint: t.paperHint, value }, errors)
 }
 
-/** Draws the one minimum of ballots. */
-function drawMinimum(texts: Texts, { draft, errors }: ProvisionsView): Html {
-  const t = texts.provisions
-  const value = findStatedMinimum(draft)
-  const hint = joinSentences([
-    t.leastVotersHint,
-    t.minimumHint({ count: DEFAULT_TERMS.leastBallots, early: DEFAULT_MIN_VOTERS }),
-  ])
-  return field(
-    { name: 'leastBallots', label: texts.publish.leastBallots, hint, value: textIn(value), ...COUNT },
-    errors,
-  )
-}
-
 /** Returns the minimum that a clerk has chosen. A copy states the default, which is no choice. */
-function findStatedMinimum({ leastBallots, leastVoters }: DraftContent): unknown {
-  return leastBallots === DEFAULT_TERMS.leastBallots && leastVoters !== DEFAULT_TERMS.leastBallots
-    ? undefined
-    : leastBallots
+function findStatedMinimum({ leastBallots, leastVoters }: DraftContent): string {
+  const usual = DEFAULT_TERMS.leastBallots
+  return leastBallots === usual && leastVoters !== usual ? '' : textIn(leastBallots)
 }
 
 /** Reads the minimum for the count and for an early end. A draft keeps two different ones until the field changes. */
 function readMinimum(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
   const text = form.text('leastBallots')
-  const typed = text === '' ? undefined : storedNumber(text)
+  const typed = optionalNumber(text)
   const early = typeof typed === 'number' ? typed : undefined
   const endsEarly = form.isYes('has-earliest')
 
-  if (text === textIn(findStatedMinimum(draft)))
+  if (text === findStatedMinimum(draft))
     return { leastVoters: endsEarly ? (draft.leastVoters ?? early) : undefined }
   return {
     countEveryBallot: undefined,
@@ -203,21 +188,22 @@ export function takeProvisions(form: SubmittedForm, draft: DraftContent): Partia
     if (!form.isYes(`has-${name}`)) return hasCodes(draft) ? off : undefined
     return draft.corrects === undefined && hasCodes(draft) ? undefined : on
   }
-  const typedSpares = ifTicked('has-spares', form.text('spares'))
 
   return {
     latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing) ?? false,
     reopenWithin: form.text('reopenWithin') || undefined,
     earliestClosing: ifTicked('has-earliest', timeFrom(form, 'earliest') || earliestClosing),
     ...readMinimum(form, draft),
-    keepDays: form.text('keepDays') ? storedNumber(form.text('keepDays')) : undefined,
-    spares: typedSpares ? storedNumber(typedSpares) : ofCodes('spares', DEFAULT_TERMS.spares, 0),
+    keepDays: optionalNumber(form.text('keepDays')),
+    spares:
+      ifTicked('has-spares', optionalNumber(form.text('spares'))) ??
+      ofCodes('spares', DEFAULT_TERMS.spares, 0),
     ...objectFrom(SWITCH_NAMES, (name) => ifTicked(`has-${name}`, true)),
     maker: ofCodes('maker', true, form.isYes('skips-maker') ? undefined : false),
     returnCodes: ifTicked('returnCodes', true),
     paper,
     votingOnPaper: undefined,
-    paperPlace: paper ? form.text('paperPlace') || undefined : undefined,
+    paperPlace: (paper && form.text('paperPlace')) || undefined,
     // These terms of a copied election came with its paper ballots.
     ...(paper === false &&
       paperSetting(draft) && { release: undefined, reconcile: undefined, releaseWithin: undefined }),

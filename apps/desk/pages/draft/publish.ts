@@ -43,12 +43,13 @@ async function showReview(
 ): Promise<PageResponse> {
   const { texts } = request
   const { uuid, folder, progress, snapshot } = election
+  const isEditable = !progress.isPublishing
   if (election.poll !== undefined) return leadOnward((await loadElection(request, election.poll)) ?? election)
   if (election.members.length > 0) return leadOnward(election)
   if (await correctedBy(folder)) return goToPage('correction', uuid)
 
   if (form?.names.includes('proofreader')) await saveProofreader(folder, form.text('proofreader'))
-  if (form?.does === 'secrecy' && !progress.isPublishing) {
+  if (form?.does === 'secrecy' && isEditable) {
     const countEveryBallot = form.isYes('countEveryBallot') || undefined
     await folder.draft.change((draft) => ({ ...draft, countEveryBallot, leastBallots: undefined }))
     return goToPage('publish', uuid)
@@ -56,18 +57,17 @@ async function showReview(
   const { draft, plan } = await planDraft(request, election)
   // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
   const problems = await fetchDraftProblems(request, draft)
-  if (problems.some(({ code }) => !['paper-missing', 'group-alone'].includes(code) || !progress.isPublishing))
+  if (problems.some(({ code }) => isEditable || !['paper-missing', 'group-alone'].includes(code)))
     return goToPage('draft', uuid, { check: 'yes' })
 
   const title = texts.draft.steps.review
   const steps = drawSteps(texts, uuid, 'review')
   const refusal = (...body: PageContent[]): PageResponse => ({ title, body: [steps, body] })
-  if (lacksEligible(draft) && !progress.isPublishing)
-    return refusal(drawMessage(texts, (words) => words.draft['eligible-missing']))
+  if (lacksEligible(draft) && isEditable) return refusal(drawMessage(texts, say.draft['eligible-missing']))
   if (!plan.ok) return refusal(drawRejection(texts, plan.error))
 
   const series = plan.value.papers?.series
-  const voters = series && !progress.isPublishing ? await loadAcceptedList(folder, progress) : undefined
+  const voters = series && isEditable ? await loadAcceptedList(folder, progress) : undefined
   const allotment = series && voters && allot(series, voters)
   if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, { ...allotment, doubts: [] }))
   const shown = withDeskFacts(plan.value, uuid, draft)

@@ -6,6 +6,7 @@ import { present } from '../../../../core/base/present.ts'
 import { unicodeJson } from '../../../../core/base/unicode.ts'
 import { MISTAKES } from '../../../../core/election/counting/preferences.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import { type Html, html, typed, userText } from '../../../office/base/format/html.ts'
 import { UNFOLDED_PROJECTS_MAX } from '../../limits.ts'
 import {
@@ -13,6 +14,7 @@ import {
   type BareQuestion,
   bareOf,
   beginsPaper,
+  type CountedQuestion,
   type DraftAnswer,
   type DraftQuestion,
   drawsLot,
@@ -22,7 +24,6 @@ import {
   listIn,
   methodFor,
   profileOf,
-  storedNumber,
   textIn,
 } from '../../store/draft.ts'
 import { oneOf } from '../../store/lists.ts'
@@ -44,22 +45,14 @@ import {
   remark,
   stack,
 } from '../frame/components.ts'
-import {
-  button,
-  COUNT,
-  checkbox,
-  field,
-  foldedFields,
-  hasMistake,
-  hidden,
-  rowButton,
-} from '../frame/fields.ts'
+import { button, COUNT, field, foldedFields, hasMistake, hidden, rowButton } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { type PaperFieldsView, paperFields } from '../series/draft.ts'
 import { drawProjectFields, listCategories } from './budget-fields.ts'
 import { type FieldPosition, shownNumber } from './field-errors.ts'
+import { type FieldReader, type FieldWriter, writerAt } from './numbered.ts'
 import { orderAnswers } from './order.ts'
 import { drawPasteFields } from './paste.ts'
 import { drawProjectFile } from './project-file.ts'
@@ -120,33 +113,37 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
   const number = i + 1
   const count = draft.questions.length
   const hasLists = 'lists' in question
-  const ruled = !isCounted(asked) && { texts, question: asked, number, errors, hasLists }
+  const draw = writerAt(number, errors)
+  const common = { texts, draw, errors, hasLists }
+  const ruled = !isCounted(asked) && { ...common, question: asked }
   const isYesOrNo = 'motion' in asked && asked.answers.length === 2
   const answers = [
     drawAnswers(texts, i, view, ruled),
-    !hasLists && block({ class: 'choice-count' }, drawRuleField(texts, asked, number, errors)),
+    !hasLists && block({ class: 'choice-count' }, drawRuleField(texts, asked, draw)),
   ]
 
   return [
     paperFields(texts, view, number),
-    field({ name: `question-${number}`, label: t.questionText, value: asked.question, lines: 2 }, errors),
-    hidden(`unshown-${number}`, JSON.stringify(asked, UNSHOWN[isCounted(asked) ? 'counted' : 'plain'])),
+    draw.input('question', t.questionText, asked.question, { lines: 2 }),
+    draw.hidden('unshown', JSON.stringify(asked, ruled ? UNSHOWN.plain : UNSHOWN.counted)),
     ruled && drawAmountsQuestion(ruled),
     !isYesOrNo && answers,
     ruled && drawDecisionFields(ruled),
     foldedFields(t.more, [
       isYesOrNo && answers,
-      hasLists && remark(translate((words) => words.draft['lists-need-candidate'], texts.tag)),
-      !hasLists && !isCounted(asked) && checkbox(`blank-${number}`, t.blank, asked.blank),
-      ruled && drawRareDecisionFields(ruled),
-      isCounted(asked) &&
-        drawCountingRules({ texts, question: asked, number, errors }, drawsLot(asked, draft)),
+      hasLists && remark(translate(say.draft['lists-need-candidate'], texts.tag)),
+      ruled
+        ? [!hasLists && draw.box('blank', t.blank, ruled.question.blank), drawRareDecisionFields(ruled)]
+        : drawCountingRules(
+            { ...common, question: asked as CountedQuestion },
+            drawsLot(asked as CountedQuestion, draft),
+          ),
       presentationFields(texts, i, view),
     ]),
     count > 1 &&
       block({ class: 'moves' }, [
-        drawArrows(`question-${number}`, i, count, (way) => texts.editor.moveQuestion[way]({ number })),
-        button(t.removeQuestion({ number }), `remove-question-${number}`, 'plain'),
+        drawArrows(draw.nameOf('question'), i, count, (way) => texts.editor.moveQuestion[way]({ number })),
+        button(t.removeQuestion({ number }), draw.nameOf('remove-question'), 'plain'),
       ]),
   ]
 }
@@ -166,20 +163,21 @@ function drawAnswers(
   const isEmpty = answers.every((answer) => answer === '')
 
   const budget = ruled && 'budget' in question && ruled
-  const rows = answers.map((answer, k) =>
-    block({ class: 'answer' }, [
-      drawAnswerRow(texts, [number, k + 1], answer, answers.length, view.errors),
+  const rows = answers.map((answer, k) => {
+    const position = [number, k + 1] as const
+    return block({ class: 'answer' }, [
+      drawAnswerRow(texts, position, answer, answers.length, view.errors),
       ruled && [!hasLists && drawCostField(ruled, k), drawCannotWin(ruled, k)],
       profileFields(
         texts,
-        [number, k + 1],
+        position,
         answer,
         view,
         budget && onlyFor(['budget'], drawProjectFields(budget, k)),
       ),
-      drawCandidates(texts, [number, k + 1], answer, view),
-    ]),
-  )
+      drawCandidates(texts, position, answer, view),
+    ])
+  })
 
   return [
     budget && onlyFor(['budget'], drawProjectFile(budget)),
@@ -200,8 +198,7 @@ function foldProjects({ texts, question }: QuestionFormView, rows: readonly Html
   const folds = question.answers.map((name, k) => {
     const facts = [textIn(listIn(question.costs)[k]), ...listCategories(question, k)].filter(Boolean)
     const more = quiet(userText(facts.map((fact) => `· ${fact}`).join(' ')))
-    const summary = html`${k + 1}. ${userText(name)} ${more}`
-    return foldedFields(summary, rows[k], name === '')
+    return foldedFields(html`${k + 1}. ${userText(name)} ${more}`, rows[k], name === '')
   })
   return foldedFields(texts.budgets.all({ count: rows.length }), folds, question.answers.includes(''))
 }
@@ -253,76 +250,74 @@ function drawCandidates(
 }
 
 /** Draws the buttons that move an item. At the end of the list, a button does nothing but keeps the focus. */
-function drawArrows(item: string, at: number, count: number, labelOf: (way: 'up' | 'down') => string): Html {
-  const arrow = (way: 'up' | 'down', sign: string, isAtEnd: boolean): Html =>
-    button(sign, `${way}-${item}`, undefined, {
-      id: `${way}-${item}`,
+function drawArrows(
+  item: string,
+  at: number,
+  count: number,
+  labelOf: (way: 'up' | 'down') => string,
+): PageContent {
+  const arrow = (way: 'up' | 'down', sign: string, isAtEnd: boolean): Html => {
+    const id = `${way}-${item}`
+    return button(sign, id, undefined, {
+      id,
       class: 'plain arrow',
       'aria-label': labelOf(way),
       'aria-disabled': isAtEnd && 'true',
     })
-  return stack([arrow('up', '↑', at === 0), arrow('down', '↓', at === count - 1)])
+  }
+  return [arrow('up', '↑', at === 0), arrow('down', '↓', at === count - 1)]
 }
 
 /** Draws the field for how many answers voters may choose, for the seats of a ranking, or for the grades. */
-function drawRuleField(
-  { draft: t }: Texts,
-  question: BareQuestion,
-  number: number,
-  errors: FieldErrors,
-): Html {
+function drawRuleField({ draft: t }: Texts, question: BareQuestion, draw: FieldWriter): PageContent {
   if (!isCounted(question)) {
+    const { min, max } = question
     // Only a minimum from a draft's file can be in the way of the maximum.
-    const keys = question.min === 0 || question.min === 1 ? (['max'] as const) : (['min', 'max'] as const)
-    const drawCount = (key: 'min' | 'max'): Html =>
-      field({ name: `${key}-${number}`, label: t[key], value: `${question[key]}`, ...COUNT }, errors)
-    return stack(keys.map(drawCount))
+    return [
+      min !== 0 && min !== 1 && draw.input('min', t.min, min, COUNT),
+      draw.input('max', t.max, max, COUNT),
+    ]
   }
 
   const { grades, seats = 1 } = question
-  const key = grades ? 'grades' : 'seats'
-  const input = grades ? { value: grades.join('\n'), lines: 5 } : { value: `${seats}`, ...COUNT }
-  const rule = { name: `${key}-${number}`, label: t.counted[key], hint: t.counted[`${key}Hint`], ...input }
-  return stack([field(rule, errors), remark(t.counted.published)])
+  const { counted } = t
+  return [
+    grades
+      ? draw.input('grades', counted.grades, grades.join('\n'), { hint: counted.gradesHint, lines: 5 })
+      : draw.input('seats', counted.seats, seats, { hint: counted.seatsHint, ...COUNT }),
+    remark(counted.published),
+  ]
 }
 
 /** Reads one question. `language` says how its answers are sorted, if the clerk has asked for that. */
-export function takeQuestion(form: SubmittedForm, number: number, language: string): DraftQuestion {
-  const rows = orderAnswers(form, `${number}`, language)
-  const wording = { question: form.text(`question-${number}`), ...presentationFrom(form, number, rows) }
-  const has = (name: string): boolean => form.names.includes(`${name}-${number}`)
+export function takeQuestion(read: FieldReader, language: string): DraftQuestion {
+  const { has, text } = read
+  const rows = orderAnswers(read, language)
+  const wording = { question: text('question'), ...presentationFrom(read, rows) }
+  const rule = present(takeDecision(read, rows))
 
   if (has('parties')) {
     const { answers, ...others } = wording
-    const lists = rows.map((row, k) => {
-      const list = `${number}-${row}`
-      const candidates = answersFrom(form, list, orderAnswers(form, list, language))
+    const lists = rows.map(read.row).map((list, k) => {
+      const candidates = answersFrom(list, orderAnswers(list, language))
       return { ...profileOf(answers[k]!), candidates: candidates.length > 0 ? candidates : [''] }
     })
-    return { ...others, lists, ...takeDecision(form, number, rows) }
+    return { ...others, lists, ...rule }
   }
 
-  const text = (name: string): string => form.text(`${name}-${number}`)
   const unshown = fieldsIn(unicodeJson(utf8(text('unshown'))))
   if (!has('grades') && !has('seats')) {
-    const min = has('min') ? storedNumber(text('min')) : Number(unshown.min ?? 1)
-    const max = storedNumber(text('max'))
-    return { ...wording, blank: text('blank') === 'yes', min, max, ...takeDecision(form, number, rows) }
+    const min = has('min') ? read.number('min') : Number(unshown.min ?? 1)
+    return { ...wording, blank: read.isYes('blank'), min, max: read.number('max'), ...rule }
   }
 
   const mistakes = oneOf(MISTAKES, text('mistakes'))
-  const counted = { ...wording, ...takeCountedTies(form, number), ...present({ mistakes }) }
-
+  const counted = { ...wording, ...takeCountedTies(read), ...present({ mistakes }) }
   if (has('grades'))
-    return {
-      method: 'majority-judgment',
-      ...unshown,
-      ...counted,
-      grades: linesOf(text('grades')),
-    }
+    return { method: 'majority-judgment', ...unshown, ...counted, grades: linesOf(text('grades')) }
 
   // The seats choose between the form's own two methods. Any other method comes from the draft's file.
-  const seats = storedNumber(text('seats'))
+  const seats = read.number('seats')
   const { method = methodFor(seats).method, seats: earlier = 1, ...settings } = unshown
   if (seats === earlier) return { ...methodFor(seats), ...unshown, ...counted }
   const isUsual = method === 'instant-runoff' || method === 'stv'

@@ -5,6 +5,7 @@ import { REMOVED_MAX } from '../../limits.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { electionFile, fileSchema, OPTIONAL_STRING, STRINGS_BY_NAME } from '../../store/json-file.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
+import { readerAt } from './numbered.ts'
 import { numbersIn, orderQuestions } from './order.ts'
 
 const ITEM = z.object({
@@ -21,9 +22,7 @@ const ITEM = z.object({
 })
 type RemovedItem = z.infer<typeof ITEM>
 
-const REMOVED = fileSchema({ items: z.array(ITEM).default([]) })
-
-const fileOf = electionFile('removed.json', REMOVED)
+const fileOf = electionFile('removed.json', fileSchema({ items: z.array(ITEM).default([]) }))
 
 /** Returns the item that was removed last. */
 export async function loadRemoved(folder: ElectionFolder): Promise<RemovedItem | undefined> {
@@ -51,11 +50,12 @@ function findRemoved(form: SubmittedForm): RemovedItem | undefined {
     const picked = form.names.filter((name) => pattern.test(name))
     return Object.fromEntries(picked.map((name) => [name.replace(pattern, '#'), form.exact(name)]))
   }
-  const item = { position, text: form.text(`${kind}-${numbers}`), question: form.text(`question-${number}`) }
+  const { text } = readerAt(form, number)
+  const item = { position, text: form.text(`${kind}-${numbers}`), question: text('question') }
 
   if (kind === 'answer') {
     const fields = pick('answer|statement|picture|cost|cannotWin|category|excludes', numbers)
-    const side = ['for', 'against'].find((name) => form.text(`${name}-${number}`) === `${row}`)
+    const side = ['for', 'against'].find((name) => text(name) === `${row}`)
     return Object.values(fields).some(Boolean) ? { ...item, fields, side } : undefined
   }
 

@@ -32,8 +32,8 @@ async function showResumption(
   const fields = { election: election.uuid }
   if (!lacksFiles(election.snapshot)) return goToPage('election', fields)
 
-  const next = linkTo('publish-files', fields)
-  const input = request.work.at(next) === undefined && workReport(request, linkTo('publish', fields))
+  const input =
+    !request.work.at(linkTo('publish-files', fields)) && workReport(request, linkTo('publish', fields))
   const plan = election.snapshot.administrator && (await planAgain(request, election))
   if (plan === undefined)
     return {

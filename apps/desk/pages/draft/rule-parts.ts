@@ -4,18 +4,22 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { listAmounts } from '../../../office/importing/tables/amounts.ts'
 import { type PlainQuestion, storedNumber } from '../../store/draft.ts'
-import type { SubmittedForm } from '../forms.ts'
 import { block, type PageContent } from '../frame/components.ts'
 import type { FieldErrors } from '../page.ts'
+import type { FieldReader, FieldWriter } from './numbered.ts'
 
-export const MONEY = { class: 'amount', inputmode: 'decimal' } as const
+/** The kinds of field for an amount of money, for a large whole number, and for another short text. */
+export const MONEY = { more: { class: 'amount', inputmode: 'decimal' } } as const
+export const AMOUNT = { more: { class: 'amount', inputmode: 'numeric' } } as const
+export const SHORT_TEXT = { more: { class: 'amount' } } as const
 
-/** A question in the form. `number` counts from 1, and is part of its fields' names. */
+/** A question in the form. */
 export interface QuestionFormView {
   readonly texts: Texts
   readonly question: PlainQuestion
-  readonly number: number
+
   readonly errors: FieldErrors
+  readonly draw: FieldWriter
   /** Whether the answers are party lists with candidates. */
   readonly hasLists: boolean
 }
@@ -26,10 +30,9 @@ export function onlyFor(kinds: readonly string[], content: PageContent): Html {
 }
 
 /** Reads an amount as it is typed. If it has two meanings, writes the one that the clerk has chosen. */
-export function takeAmount(form: SubmittedForm, name: string, number: number): number | string {
-  const text = form.text(name)
-  const [large = '', small] = listAmounts(text, form.text(`currency-${number}`))
-  const chosen = form.text(`amounts-${number}`)
+export function takeAmount(question: FieldReader, text: string): number | string {
+  const [large = '', small] = listAmounts(text, question.text('currency'))
+  const chosen = question.text('amounts')
   if (small === undefined || chosen === '') return storedNumber(text)
   // Three decimals would have two meanings again.
   return storedNumber(chosen === 'thousands' ? large : small.replace(/\.\d{3}$/, '$&0'))

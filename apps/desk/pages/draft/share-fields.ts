@@ -10,13 +10,12 @@ import {
   splitPhrase,
   wholeIn,
 } from '../../../office/importing/drafts/shares.ts'
-import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { block, type PageContent } from '../frame/components.ts'
-import { COUNT, checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
+import { block } from '../frame/components.ts'
+import { checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
 import { toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
-import { namedField } from '../parts.ts'
+import { SHORT_TEXT } from './rule-parts.ts'
 
 /** The options of a share's list, each with the words that it puts into the draft. */
 const OPTIONS = {
@@ -67,12 +66,12 @@ export function drawShareFields(texts: Texts, share: ShareField, errors: FieldEr
           .filter((key) => key !== 'perSeat' || share.hasSeats)
           .map((key) => ({ value: BASE_WORDS[key], text: t.bases[key] }))
   const base = ending === QUORUM_WORDS.fixed.weights ? QUORUM_WORDS.share.weights : ending
-  const typed = { name: `${name}-amount`, label: t.amount, hint: t.amountHint, value: amount }
+  const typed = { name: `${name}-amount`, label: t.amount, hint: t.amountHint, value: amount, ...SHORT_TEXT }
   const parts = BASE_PARTS.map((part) => checkbox(`${name}-${part}`, t.plus[part], plus.includes(part)))
 
   return block({ class: 'optional' }, [
     selectField({ name, label, chosen: option, options }, errors),
-    block({ class: 'if-typed' }, field({ ...typed, more: { class: 'amount' } })),
+    block({ class: 'if-typed' }, field(typed)),
     block({ class: 'if-any' }, [
       selectField({ name: `${name}-base`, label: t.base, chosen: base, options: bases }),
       kind !== 'quorum' && block({ class: 'if-valid' }, foldedFields(t.plus.title, parts, plus.length > 0)),
@@ -91,7 +90,7 @@ function findOption({ kind, written }: ShareField): { readonly option: Option; r
   }
 
   const common = OFFERED[kind].find((option) => OPTIONS[option] === `${comparison} ${amount}`)
-  if (common !== undefined) return { option: common, amount: '' }
+  if (common) return { option: common, amount: '' }
   return { option: isMore ? 'typedMoreThan' : 'typedAtLeast', amount }
 }
 
@@ -105,46 +104,4 @@ export function takeShare(form: SubmittedForm, name: string): string | undefined
   const unit = QUORUM_WORDS.fixed[base === QUORUM_WORDS.share.weights ? 'weights' : 'people']
   const plus = BASE_PARTS.filter((part) => form.isYes(`${name}-${part}`)).map((part) => PART_WORDS[part])
   return [OPTIONS[option], amount, option === 'typedNumber' ? unit : base, ...plus].filter(Boolean).join(' ')
-}
-
-/** Draws the election's quorum. If it is missed, no question is decided. */
-export function drawQuorumField(texts: Texts, { quorum }: DraftContent, errors: FieldErrors): Html {
-  const label = texts.decision.quorumOfAll
-  return drawShareFields(texts, { kind: 'quorum', name: 'quorum', label, written: quorum }, errors)
-}
-
-/** Draws the fields for the number and the weight of the people who may vote. */
-export function drawEligibleFields(
-  { decision: t }: Texts,
-  { eligible }: DraftContent,
-  errors: FieldErrors,
-): PageContent {
-  const { people = eligible, weight } = fieldsIn(eligible)
-  const more = { class: 'amount', inputmode: 'numeric' }
-  return [
-    namedField(t, 'eligible', textIn(people), errors, { more }),
-    field(
-      { name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: textIn(weight), more },
-      errors,
-    ),
-  ]
-}
-
-/** Draws the field for the parts of one vote. Only an administrator without the list of voters needs it. */
-export function drawScaleField({ decision: t }: Texts, scale: unknown, errors: FieldErrors): Html {
-  return field({ name: 'weightScale', ...t.weightScale, value: textIn(scale), ...COUNT }, errors)
-}
-
-/** Reads the fields that `drawQuorumField`, `drawEligibleFields` and `drawScaleField` draw. */
-export function takeQuorum(form: SubmittedForm): Pick<DraftContent, 'quorum' | 'eligible' | 'weightScale'> {
-  const quorum = takeShare(form, 'quorum')
-  const [people, weight, scale] = ['eligible', 'eligible-weight', 'weightScale'].map((name) =>
-    storedNumber(form.text(name)),
-  )
-  const eligible = weight === '' ? people : { people, weight }
-  return {
-    quorum,
-    eligible: eligible === '' ? undefined : eligible,
-    weightScale: scale === '' ? undefined : scale,
-  }
 }

@@ -32,7 +32,19 @@ export async function loadCopySource(request: DeskPageRequest, id: string): Prom
   // The folders of groups and of a series have a draft, but their files stay with the original draft.
   const origin = folderOf(request, (await findPollDraft(request, id)) ?? id)
   const folder = folderOf(request, id)
-  const source = await findContent(request, folder, origin)
+  const network = request.network!
+  const { value: group } = await network.group(id)
+  // The draft of a series still has the mistakes of its corrected papers.
+  const isOutdated = group && !group.only && !group.addsUp && group.lineage.length > group.members.length
+  const draft =
+    origin.hasDraft && !isOutdated ? await (folder.hasDraft ? folder : origin).draft.read() : undefined
+  const source: CopySource | undefined = draft
+    ? {
+        name: draft.name,
+        isOwn: true,
+        copyInto: ({ path }) => carryFiles(draft, { from: origin.path, to: path }),
+      }
+    : group && findPublishedSource(network, group)
   if (source === undefined) return undefined
 
   const copyInto = async (copy: ElectionFolder): Promise<DraftContent> => {
@@ -43,24 +55,6 @@ export async function loadCopySource(request: DeskPageRequest, id: string): Prom
     return { ...(await source.copyInto(copy)), ...present({ paperPlace }) }
   }
   return { ...source, copyInto }
-}
-
-async function findContent(
-  request: DeskPageRequest,
-  folder: ElectionFolder,
-  origin: ElectionFolder,
-): Promise<CopySource | undefined> {
-  const { value: group } = await request.network!.group(folder.uuid)
-  // The draft of a series still has the mistakes of its corrected papers.
-  const isOutdated = group && !group.only && !group.addsUp && group.lineage.length > group.members.length
-  if (isOutdated || !origin.hasDraft) return group && findPublishedSource(request.network!, group)
-
-  const draft = await (folder.hasDraft ? folder : origin).draft.read()
-  return {
-    name: draft.name,
-    isOwn: true,
-    copyInto: ({ path }) => carryFiles(draft, { from: origin.path, to: path }),
-  }
 }
 
 function findPublishedSource(network: NetworkCache, group: GroupModel): CopySource | undefined {
@@ -94,10 +88,9 @@ function joinPapers({ members, lineage }: GroupModel, drafts: readonly DraftCont
 
   const ofName = members.map((member) => translateSeriesName(member, series.name))
   let translations: DraftContent['translations']
-  for (const [tag, pairs] of [...ofName, ...drafts.map((draft) => draft.translations)].flatMap((part) =>
-    Object.entries(part ?? {}),
-  ))
-    translations = { ...translations, [tag]: { ...translations?.[tag], ...pairs } }
+  for (const part of [...ofName, ...drafts.map((draft) => draft.translations)])
+    for (const [tag, pairs] of Object.entries(part ?? {}))
+      translations = { ...translations, [tag]: { ...translations?.[tag], ...pairs } }
 
   return {
     ...drafts[0]!,

@@ -6,6 +6,7 @@
 import { hasFields } from '../../../../core/base/collections.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES, type Language } from '../../../locales/languages.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import { userText } from '../../../office/base/format/html.ts'
 import { outdatedTexts, translatableTexts } from '../../model/draft.ts'
 import type { DraftContent } from '../../store/draft.ts'
@@ -29,7 +30,7 @@ export function drawTranslations({ draft: t, editor, tag }: Texts, draft: DraftC
   return [
     details(t.translate, actions(buttons)),
     outdated.length > 0 && [
-      paragraph(translate((words) => words.draft['translation-outdated'], tag)),
+      paragraph(translate(say.draft['translation-outdated'], tag)),
       list(outdated.map(userText)),
       drop,
     ],
@@ -41,7 +42,7 @@ export function drawTranslationFields(texts: Texts, draft: DraftContent, lang: L
   const known = new Map(Object.entries(draft.translations?.[lang] ?? {}))
   const fields = translatableTexts(draft).map((text, i) => {
     const value = known.get(text) ?? ''
-    const lines = text.length > 60 || `${text}${value}`.includes('\n') ? 4 : 1
+    const lines = text.length > 60 || (text + value).includes('\n') ? 4 : 1
     return [
       hidden(`original-${i}`, text),
       field({ name: `translation${i}`, label: text, value, lines, more: { lang } }),
@@ -63,5 +64,5 @@ export function takeTranslations(
   const pairs = [...new Map([...Object.entries(before ?? {}), ...typed])].filter(([, text]) => text !== '')
   const translations =
     pairs.length === 0 ? others : { ...draft.translations, [lang]: Object.fromEntries(pairs) }
-  return !hasFields(translations) ? undefined : translations
+  return hasFields(translations) ? translations : undefined
 }

@@ -2,7 +2,7 @@
  * The building blocks of the desk's pages: paragraphs, panels, links, lists and tables. Form components are
  * in `fields.ts`. All text is HTML-escaped.
  */
-import { type Html, type HtmlPart, html } from '../../../office/base/format/html.ts'
+import { Html, type HtmlPart, html } from '../../../office/base/format/html.ts'
 
 /**
  * Parts of a page, which are drawn one below the other. `false` and undefined are left out, so
@@ -12,14 +12,10 @@ export type PageContent = HtmlPart | false | readonly PageContent[]
 
 /** Joins content into HTML, with one part on each line. */
 export function stack(content: PageContent): Html {
-  const parts = partsOf(content).filter(({ text }) => text !== '')
-  return html`${parts.map((part, i) => [i === 0 ? '' : '\n', part])}`
+  const parts = ([content] as unknown[]).flat(Infinity).map((part) => (part === false ? '' : html`${part as HtmlPart}`.text))
+  return new Html(parts.filter(Boolean).join('\n'))
 }
 
-function partsOf(content: PageContent): readonly Html[] {
-  if (Array.isArray(content)) return content.flatMap(partsOf)
-  return content === false ? [] : [html`${content as HtmlPart}`]
-}
 
 /**
  * The attributes of an HTML tag. An attribute set to `true` is written without a value. One set to `false` or
@@ -36,16 +32,21 @@ export function attributesOf(values: TagAttributes = {}): Html {
   return html`${written}`
 }
 
+/** Writes an element that has a closing tag. */
+export function tagged(tag: string, content: HtmlPart, attributes?: TagAttributes): Html {
+  return html`<${tag}${attributesOf(attributes)}>${content}</${tag}>`
+}
+
 export function heading(text: HtmlPart, attributes?: TagAttributes): Html {
-  return html`<h2${attributesOf(attributes)}>${text}</h2>`
+  return tagged('h2', text, attributes)
 }
 
 export function subheading(text: HtmlPart): Html {
-  return html`<h3>${text}</h3>`
+  return tagged('h3', text)
 }
 
 export function paragraph(text: HtmlPart, attributes?: TagAttributes): Html {
-  return html`<p${attributesOf(attributes)}>${text}</p>`
+  return tagged('p', text, attributes)
 }
 
 /** Draws the first and most important paragraph of a page, in larger type. */
@@ -60,16 +61,16 @@ export function remark(text: HtmlPart): Html {
 
 /** Draws less important words in grey, inside a line of text. */
 export function quiet(text: HtmlPart): Html {
-  return html`<span class="quiet">${text}</span>`
+  return tagged('span', text, { class: 'quiet' })
 }
 
 export function strong(text: HtmlPart): Html {
-  return html`<strong>${text}</strong>`
+  return tagged('strong', text)
 }
 
 /** Writes a command or another text that is typed exactly, from left to right in every language. */
 export function verbatim(text: HtmlPart): Html {
-  return html`<code dir="ltr">${text}</code>`
+  return tagged('code', text, { dir: 'ltr' })
 }
 
 /** Writes a text, followed by a detail in grey. */
@@ -108,11 +109,11 @@ export function sheet(content: PageContent): Html {
 }
 
 export function block(attributes: TagAttributes, content: PageContent): Html {
-  return html`<div${attributesOf(attributes)}>${stack(content)}</div>`
+  return tagged('div', stack(content), attributes)
 }
 
 export function section(attributes: TagAttributes, content: PageContent): Html {
-  return html`<section${attributesOf(attributes)}>${stack(content)}</section>`
+  return tagged('section', stack(content), attributes)
 }
 
 /**
@@ -120,8 +121,7 @@ export function section(attributes: TagAttributes, content: PageContent): Html {
  * set.
  */
 export function details(summary: HtmlPart, content: PageContent, isOpen = false): Html {
-  const open = attributesOf({ open: isOpen })
-  return html`<details${open}><summary>${summary}</summary>${stack(content)}</details>`
+  return tagged('details', [tagged('summary', summary), stack(content)], { open: isOpen })
 }
 
 /** The attributes of a text that exists only in English. */
@@ -131,7 +131,7 @@ export const IN_ENGLISH: TagAttributes = { lang: 'en', dir: 'ltr' }
 export const NEW_TAB: TagAttributes = { target: '_blank', rel: 'noopener' }
 
 export function link(address: string, text: HtmlPart, attributes?: TagAttributes): Html {
-  return html`<a href="${address}"${attributesOf(attributes)}>${text}</a>`
+  return tagged('a', text, { href: address, ...attributes })
 }
 
 /** Writes a sentence, followed by a link. */
@@ -144,7 +144,7 @@ export function withLink(sentence: HtmlPart, address: string, text: HtmlPart): H
  * and `state` at the end.
  */
 export function rowLink(address: string, name: HtmlPart, state: HtmlPart): Html {
-  return link(address, withDetail(html`<span>${name}</span>`, state))
+  return link(address, withDetail(tagged('span', name), state))
 }
 
 /** Draws a link that looks like a button. */
@@ -154,8 +154,7 @@ export function linkButton(
   kind: 'primary' | 'secondary' = 'primary',
   attributes?: TagAttributes,
 ): Html {
-  const look = kind === 'primary' ? 'button' : 'button secondary'
-  return html`<a class="${look}" href="${address}"${attributesOf(attributes)}>${text}</a>`
+  return tagged('a', text, { class: kind === 'primary' ? 'button' : 'button secondary', href: address, ...attributes })
 }
 
 /** Draws buttons and links side by side. */
@@ -182,10 +181,8 @@ export function list(
   attributes?: TagAttributes,
 ): Html {
   const { tag, look, item }: { tag: string; look?: string; item?: string } = LISTS[kind]
-  const rows = items
-    .filter((content) => content !== undefined && content !== false)
-    .map((content) => html`<li${attributesOf({ class: item })}>${stack(content)}</li>`)
-  return html`<${tag}${attributesOf({ class: look, ...attributes })}>${stack(rows)}</${tag}>`
+  const rows = compact(items).map((content) => tagged('li', stack(content), { class: item }))
+  return tagged(tag, stack(rows), { class: look, ...attributes })
 }
 
 /** A name and its value. */
@@ -193,10 +190,8 @@ export type LabelledValue = readonly [HtmlPart, HtmlPart]
 
 /** Draws names beside their values. Rows that are `false` are left out. */
 export function facts(rows: readonly (LabelledValue | false)[]): Html {
-  const drawn = rows
-    .filter((row) => row !== false)
-    .map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)
-  return html`<dl class="facts">${drawn}</dl>`
+  const drawn = compact(rows).map(([name, value]) => tagged('div', [tagged('dt', name), tagged('dd', value)]))
+  return tagged('dl', drawn, { class: 'facts' })
 }
 
 /**
@@ -217,12 +212,15 @@ export interface TableSpec {
 }
 
 export function table({ caption, columns, rows }: TableSpec): Html {
-  const name = caption === undefined ? undefined : html`<caption class="heard">${caption}</caption>`
-  const head = columns.map((column) => html`<th scope="col">${column}</th>`)
-  const body = rows.map((cells) => {
-    if (cells === 'gap') return html`<tr><td colspan="${columns.length}">…</td></tr>`
-    return html`<tr>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`
-  })
-  return html`<table>${name}<thead><tr>${head}</tr></thead>
-<tbody>${stack(body)}</tbody></table>`
+  const head = columns.map((column) => tagged('th', column, { scope: 'col' }))
+  const body = rows.map((cells) =>
+    cells === 'gap' ? tagged('td', '…', { colspan: columns.length }) : cells.map((cell) => tagged('td', cell)),
+  )
+  return tableOf(head, body, caption && tagged('caption', caption, { class: 'heard' }))
+}
+
+/** Draws a table from the cells of its head, and those of each row. */
+export function tableOf(head: HtmlPart, rows: readonly HtmlPart[], caption?: HtmlPart): Html {
+  const body = stack(rows.map((cells) => tagged('tr', cells)))
+  return tagged('table', [caption, tagged('thead', tagged('tr', head)), '\n', tagged('tbody', body)])
 }

@@ -20,22 +20,18 @@ export function drawDisclosure(
 ): PageContent {
   if (disclosure === undefined) return undefined
   const t = texts.disclosure
-  const [name, value] = [DISCLOSURE_FIELD, form?.text(DISCLOSURE_FIELD) ?? '']
-  if (disclosure.act === 'roll') {
-    const box = fieldset({ name, legend: t.ofRoll }, checkbox(name, t.accept, value !== ''), errors)
-    return disclosure.isOptional ? foldedFields(t.optional, box, value !== '') : box
+  const { act, asked, isOptional, codes } = disclosure
+  const name = DISCLOSURE_FIELD
+  const value = form?.text(name) ?? ''
+  const drawBox = (legend: string, label: string): Html => fieldset({ name, legend }, checkbox(name, label, !!value), errors)
+  if (act === 'roll') {
+    const box = drawBox(t.ofRoll, t.accept)
+    return isOptional ? foldedFields(t.optional, box, !!value) : box
   }
-  if (disclosure.asked === undefined) {
-    const reason = field({ name, label: t.reason, hint: t.hint, value }, errors)
-    return disclosure.isOptional
-      ? foldedFields(t.optional, reason)
-      : [!disclosure.codes.includes('sealed-opened') && paragraph(t.refused), reason]
-  }
+  if (asked !== undefined) return [facts([[texts.plans.reason, userText(asked)]]), drawBox(t.asked, t.agree)]
 
-  return [
-    facts([[texts.plans.reason, userText(disclosure.asked)]]),
-    fieldset({ name, legend: t.asked }, checkbox(name, t.agree, value !== ''), errors),
-  ]
+  const reason = field({ name, label: t.reason, hint: t.hint, value }, errors)
+  return isOptional ? foldedFields(t.optional, reason) : [!codes.includes('sealed-opened') && paragraph(t.refused), reason]
 }
 
 /** Reads the clerk's acceptance. Returns errors if the plan needs one, and the form lacks it. */

@@ -39,28 +39,35 @@ export interface PageLayout {
 
 /** Returns the complete HTML document for a screen. */
 export function drawDocument(screen: DeskScreen, layout: PageLayout): string {
-  const { texts } = layout
+  const { texts, network, offices, path, silentSince } = layout
   const { title, subject, body, back, errors = {}, isWaiting } = screen
-  const hasNetwork = layout.network !== undefined
+  const hasNetwork = network !== undefined
   const name = subject && (subject.name || texts.elections.unnamed)
   const isNamed = name === undefined || name === title
   const fullTitle = isNamed ? title : `${title} - ${name}`
+  const writeTime = (ms: number): string => formatOf({ ...texts, timeZone: subject?.timeZone }).recentTime(ms, layout.now)
 
-  const notices = [...(screen.notices ?? []), backupReminder(layout), ...(layout.notices ?? [])]
+  const backupReminder: ScreenNotice = {
+    rank: 'act',
+    when: ['elections', 'keys'].includes(path) && offices.some(({ isBackedUp }) => !isBackedUp),
+    content: paragraph(withLink(texts.keys.nag, 'backup', texts.keys.nagLink)),
+  }
   const { first, others } = sortNotices(
-    notices,
-    layout.offices.map(({ office }) => office),
+    compact([screen.notices, backupReminder, layout.notices]).flat(),
+    offices.map(({ office }) => office),
   )
   // The notice of a silent network takes the first place.
-  const [above, below] = layout.silentSince === undefined ? [first, others] : [undefined, [first, ...others]]
+  const [above, below] = silentSince === undefined ? [first, others] : [undefined, [first, ...others]]
 
+  const { practice } = texts
+  const ways = [link('overview', practice.overview), ' · ', link('../elections', practice.leave)]
   const main = stack([
-    layout.isPractice && practiceNotice(texts),
+    layout.isPractice && paragraph(html`${practice.notice} <span class="unprinted">${ways}</span>`, { class: 'practice' }),
     back && paragraph(link(...back), { class: 'back' }),
     panel(html`${strong(texts.locked)}<br>${texts.lockedStory}`, { id: 'gone', role: 'alert', hidden: true }),
-    hasNetwork && drawSilence(layout, subject?.timeZone),
+    hasNetwork && drawSilence(layout, writeTime),
     !isNamed && paragraph(userText(name), { class: 'subject' }),
-    html`<h1>${title}</h1>`,
+    tagged('h1', title),
     errorSummary(texts, errors),
     above && noticeHtml(above),
     body,
@@ -82,7 +89,7 @@ ${main}
 <p class="heard" role="status" id="status"></p>
 <div role="status"><p id="late" class="panel waiting unprinted" hidden>${texts.stillWorking}</p></div>
 <footer>
-${lockForm(layout, subject?.timeZone)}
+${lockForm(layout, writeTime)}
 ${postForm('close', button(texts.closing.close, undefined, 'secondary'))}</footer>
 </body>`
   const shownTitle = hasErrors(errors) ? texts.errorTitle({ title: fullTitle }) : fullTitle
@@ -100,42 +107,27 @@ function drawNavigation({ texts, network, path }: PageLayout): Html {
   ])
 }
 
-function practiceNotice({ practice: t }: Texts): Html {
-  const links = html`${link('overview', t.overview)} · ${link('../elections', t.leave)}`
-  return paragraph(html`${t.notice} <span class="unprinted">${links}</span>`, { class: 'practice' })
-}
 
 function noticeHtml({ rank, content }: ScreenNotice): Html {
   return block({ class: rank === 'act' ? 'notice reminder unprinted' : 'notice panel' }, content)
 }
 
-/** Reminds the clerk of a key that has no backup copy. */
-function backupReminder({ texts, offices, path }: PageLayout): ScreenNotice {
-  const when = ['elections', 'keys'].includes(path) && offices.some(({ isBackedUp }) => !isBackedUp)
-  return {
-    rank: 'act',
-    when,
-    content: paragraph(withLink(texts.keys.nag, linkTo('backup'), texts.keys.nagLink)),
-  }
-}
 
-function lockForm(
-  { texts, unlockedUntil, isRegisterOpen, now }: PageLayout,
-  timeZone?: string,
-): Html | undefined {
-  if (unlockedUntil === undefined && !isRegisterOpen) return undefined
-  const time = unlockedUntil && formatOf({ ...texts, timeZone }).recentTime(unlockedUntil, now)
+type WriteTime = (ms: number) => string
+
+function lockForm({ texts, unlockedUntil, isRegisterOpen }: PageLayout, writeTime: WriteTime): Html | undefined {
+  if (!unlockedUntil && !isRegisterOpen) return undefined
   return postForm('lock', [
-    paragraph(time ? texts.signing.openUntil({ time }) : texts.safekeeping.unlock.open),
+    paragraph(unlockedUntil ? texts.signing.openUntil({ time: writeTime(unlockedUntil) }) : texts.safekeeping.unlock.open),
     button(texts.signing.lock, undefined, 'secondary'),
   ])
 }
 
 /** Draws the notice that the network is unreachable. A script shows or hides it while the page is open. */
-function drawSilence({ texts, silentSince, now, place }: PageLayout, timeZone?: string): Html {
+function drawSilence({ texts, silentSince, place }: PageLayout, writeTime: WriteTime): Html {
   const t = texts.network
   const silence = silentSince
-    ? t.silentSince({ time: formatOf({ ...texts, timeZone }).recentTime(silentSince, now) })
+    ? t.silentSince({ time: writeTime(silentSince) })
     : t.silent
   return block({ role: 'status' }, [
     panel(joinSentences([silence, texts.lockedOut]), { id: 'silence', hidden: silentSince === undefined }),

@@ -15,7 +15,7 @@ import { linkLine } from './patterns.ts'
  * such as a bug.
  */
 export function codeOf(error: unknown): string | undefined {
-  if (typeof error !== 'object' || error === null || !('code' in error)) return undefined
+  if (!isObject(error) || !('code' in error)) return undefined
   const code = String(error.code)
   // Operating system errors, such as a full disk (ENOSPC).
   return /^E[A-Z]+$/.test(code) ? 'file-unwritable' : code
@@ -117,7 +117,7 @@ export function errorDetails(texts: Texts, error: unknown): Html {
   const message = cause instanceof Error ? `${own} (${cause.message})` : own
   return details(
     texts.details,
-    paragraph(html`${codeOf(error) ?? 'internal'}: ${message}`, {
+    paragraph([codeOf(error) ?? 'internal', ': ', message], {
       ...IN_ENGLISH,
       translate: 'no',
       class: 'exact',

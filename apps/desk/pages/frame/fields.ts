@@ -68,8 +68,7 @@ export function button(
   kind?: 'secondary' | 'plain',
   more?: TagAttributes,
 ): Html {
-  const attributes = { name: does && 'does', value: does, class: kind, ...more }
-  return html`<button type="submit"${attributesOf(attributes)}>${text}</button>`
+  return tagged('button', text, { type: 'submit', name: does && 'does', value: does, class: kind, ...more })
 }
 
 /**
@@ -117,7 +116,7 @@ export function field(
   errors: FieldErrors = {},
 ): Html {
   const isWrong = errors[name] !== undefined
-  const about = [hint !== undefined && `${name}-hint`, isWrong && `${name}-mistake`].filter(Boolean).join(' ')
+  const about = compact([hint !== undefined && `${name}-hint`, isWrong && `${name}-mistake`]).join(' ')
   const attributes = attributesOf({
     id: name,
     name,
@@ -128,13 +127,15 @@ export function field(
   })
   const content = value === undefined ? undefined : html` value="${typed(value)}"`
   const direction = attributesOf({ dir: (type === 'text' || type === 'search') && 'auto' })
+  // Browsers drop the first line break in a `textarea`.
+  const text = typed((value ?? '').replace(/^\n/, '\n\n'))
 
   return stack([
     labelFor(name, label),
     hint !== undefined && html`<span class="hint" id="${name}-hint">${hint}</span>`,
     errorAt(name, errors),
     lines > 1
-      ? html`<textarea${attributes} rows="${lines}" dir="auto">${typed(newLineBefore(value))}</textarea>`
+      ? html`<textarea${attributes} rows="${lines}" dir="auto">${text}</textarea>`
       : html`<input type="${type}"${attributes}${content}${direction}>`,
   ])
 }
@@ -147,10 +148,6 @@ export function labelFor(id: string, label: string): Html {
   return html`<label class="field" for="${id}">${label}</label>`
 }
 
-/** Doubles a leading line break, because browsers drop the first line break in a `textarea`. */
-function newLineBefore(value = ''): string {
-  return value.startsWith('\n') ? `\n${value}` : value
-}
 
 /** Draws the error message of a field, if it has one. */
 export function errorAt(name: string, errors: FieldErrors): Html | undefined {
@@ -189,12 +186,12 @@ export interface RadioGroup {
   readonly options: readonly { readonly value: string; readonly text: HtmlPart; readonly hint?: HtmlPart }[]
 }
 
-export function choices({ name, legend, hint, value, options }: RadioGroup, errors: FieldErrors = {}): Html {
-  const rows = options.map((option) => {
-    const label = option.hint === undefined ? option.text : withDetailBelow(option.text, option.hint)
-    return choice(label, { type: 'radio', name, value: option.value, checked: option.value === value })
-  })
-  return fieldset({ name, legend, hint }, rows, errors)
+export function choices(group: RadioGroup, errors: FieldErrors = {}): Html {
+  const { name, value, options } = group
+  const rows = options.map(({ text, hint, value: own }) =>
+    choice(hint === undefined ? text : withDetailBelow(text, hint), { type: 'radio', name, value: own, checked: own === value }),
+  )
+  return fieldset(group, rows, errors)
 }
 
 export function checkbox(name: string, label: string, isChecked: boolean): Html {
@@ -234,11 +231,8 @@ export interface SelectField {
 }
 
 export function select({ id, name, chosen, options }: SelectField, more?: TagAttributes): Html {
-  const rows = options.map(
-    ({ value, text, lang }) =>
-      html`<option${attributesOf({ value, lang, selected: value === chosen })}>${text}</option>`,
-  )
-  return html`<select id="${id}" name="${name}"${attributesOf(more)}>${rows}</select>`
+  const rows = options.map(({ value, text, lang }) => tagged('option', text, { value, lang, selected: value === chosen }))
+  return tagged('select', rows, { id, name, ...more })
 }
 
 /** Draws a drop-down list below its label and its error message. Its name is also its id. */
@@ -247,22 +241,21 @@ export function selectField(
   errors: FieldErrors = {},
 ): Html {
   const { name, label } = list
-  const more = errorAttributes(name, errors)
-  return stack([labelFor(name, label), errorAt(name, errors), select({ ...list, id: name }, more)])
+  return stack([labelFor(name, label), errorAt(name, errors), select({ ...list, id: name }, errorAttributes(name, errors))])
 }
 
 /** Draws a border around the fields of one question. */
 export function fieldGroup(legend: Html, content: PageContent): Html {
-  return html`<fieldset class="part"><legend>${legend}</legend>${stack(content)}</fieldset>`
+  return tagged('fieldset', [tagged('legend', legend), stack(content)], { class: 'part' })
 }
 
 /** Draws a prepared text that the clerk can send to others. The button that copies it needs JavaScript. */
 export function readyText(texts: Texts, id: string, label: string, text: string): Html {
   const rows = Math.min(14, text.split('\n').length + 4)
-  const copies = attributesOf({ 'data-copies': id, 'data-copied': texts.copied })
+  
   return stack([
     labelFor(id, label),
     html`<textarea id="${id}" class="ready" rows="${rows}" readonly dir="auto">${text}</textarea>`,
-    html`<button type="button" class="secondary"${copies} hidden>${texts.copy}</button>`,
+    html`<button type="button" class="secondary" data-copies="${id}" data-copied="${texts.copied}" hidden>${texts.copy}</button>`,
   ])
 }

@@ -8,7 +8,7 @@ import {
 } from '../../../office/acts/handover.ts'
 import { isFailure } from '../../../office/base/error.ts'
 import type { Html } from '../../../office/base/format/html.ts'
-import { nameOf } from '../../../office/network/party-names.ts'
+import { namesOf } from '../../../office/network/party-names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { heldKey, isSameKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -34,7 +34,7 @@ export async function handoverForm(
   const ownKey = await heldKey(request.folder, 'registrar')
   const offices = await request.network!.knownOffices()
   const others = slowest!.registrars.filter((key) => !isSameKey(key, ownKey))
-  const names = formatOf(texts).names(others.map((key) => nameOf(offices, 'registrar', key)))
+  const names = namesText(texts, namesOf(offices, 'registrar', others))
 
   return electionForm(path, uuid, [
     paragraph(texts.handover.send({ names })),
@@ -81,6 +81,5 @@ function describeHandover(
   { uuid, snapshot }: DeskElection,
   step: string,
 ): HandoverStep {
-  const { registrars } = snapshot.slowest!
-  return { networkId: network!.trust.networkId, election: uuid, step, registrars }
+  return { networkId: network!.trust.networkId, election: uuid, step, registrars: snapshot.slowest!.registrars }
 }

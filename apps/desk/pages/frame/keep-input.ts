@@ -61,7 +61,7 @@ export function keepInput(form: HTMLFormElement, source: HTMLElement): void {
   const data = source.dataset
   const path = form.getAttribute('action')!
   const id = form.dataset.form!
-  addHidden(form, 'unsent', [...new Set([id, ...(data.sent?.split(' ') ?? [])])].join(' '))
+  addHidden(form, 'unsent', unique([id, ...(data.sent?.split(' ') ?? [])]).join(' '))
   const sender = addHidden(form, 'unsent-by', '')
   if (form.querySelector(FORMS_NOT_KEPT)) return
 
@@ -69,7 +69,7 @@ export function keepInput(form: HTMLFormElement, source: HTMLElement): void {
   const stored: Readonly<Record<string, ControlEdit>> = JSON.parse(data.edits!)[id] ?? {}
   // A form that comes back with a mistake is drawn with the typed values, but has not stored them.
   const isAnswer = data.sent?.includes(id)
-  const fields = [...new Set(controls.map(({ name }) => name))].map((name) => {
+  const fields = unique(controls.map(({ name }) => name)).map((name) => {
     const group = controls.filter((control) => control.name === name)
     const drawn = readValue(group, true)
     const [earlier = drawn, typed = drawn] = Object.hasOwn(stored, name) ? stored[name]! : []
@@ -109,6 +109,7 @@ export function keepInput(form: HTMLFormElement, source: HTMLElement): void {
     if (own === turn) for (const { field, value } of changed) field.saved = value
   }
 
+  const trySaving = (): Promise<void> => saveEdits().catch(ignoreError)
   const saveDraft = form.dataset.saves === undefined ? undefined : connectDraft(form)
   const status = form.querySelector<HTMLElement>('#saving')
   let typing: ReturnType<typeof setTimeout> | undefined
@@ -135,7 +136,7 @@ export function keepInput(form: HTMLFormElement, source: HTMLElement): void {
   })
   form.addEventListener('submit', () => {
     clearTimeout(typing)
-    saveEdits().catch(() => {})
+    void trySaving()
     // The desk ignores late requests of a window whose form has done its work.
     sender.value = window
     window = crypto.randomUUID()
@@ -144,7 +145,7 @@ export function keepInput(form: HTMLFormElement, source: HTMLElement): void {
   })
   addEventListener('beforeunload', (event) => {
     if (isUnsaved) event.preventDefault()
-    else saveEdits().catch(() => {})
+    else void trySaving()
   })
 
   const offered = fields.filter(({ offer }) => offer !== undefined)
@@ -170,7 +171,7 @@ export function keepInput(form: HTMLFormElement, source: HTMLElement): void {
   }
 
   if (fields.some(({ group }) => readValue(group) !== readValue(group, true))) void save()
-  else saveEdits().catch(() => {})
+  else void trySaving()
 }
 
 /**

@@ -27,12 +27,12 @@ export const unlockPage: DeskPage = {
   path: 'unlock',
   show: async (request) => {
     const { next = 'elections' } = request.query
-    const office = findUsualOffice(request)
+    const office = officeOf(findListKind(request.folder))
     return (await request.keyring.key(office)) ? { goTo: next } : drawUnlockForm(request, office, { next })
   },
   submit: async (request, form) => {
-    const fields = { next: form.text('next'), form: form.text('form') }
-    const office = OFFICES.find((name) => name === form.text('office')) ?? findUsualOffice(request)
+    const fields = pickFields(form, ['next', 'form']) as Record<'next' | 'form', string>
+    const office = oneOf(OFFICES, form.text('office')) ?? officeOf(findListKind(request.folder))
     const opened = await unlocked(request, office, form)
     if ('errors' in opened) return drawUnlockForm(request, office, fields, opened.errors)
 
@@ -43,9 +43,6 @@ export const unlockPage: DeskPage = {
   },
 }
 
-function findUsualOffice({ folder }: DeskPageRequest): DeskOffice {
-  return officeOf(findListKind(folder))
-}
 
 /** Answers a {@link LockedError} with the office whose key is needed. */
 function toLockedOffice(error: unknown): DeskOffice {
@@ -77,8 +74,8 @@ export async function submitUnlocked(
   const id = randomUUID()
   const election = form.text('election')
   waiting.set(request.keyring, { id, submit: (later) => submitUnlocked(later, form, submit) })
-  const next = election === '' ? 'elections' : linkTo('election', election)
-  const errors = form.exact('passphrase') === '' ? {} : opened.errors
+  const next = election ? linkTo('election', election) : 'elections'
+  const errors = form.exact('passphrase') ? opened.errors : {}
   return drawUnlockForm(request, answer, { next, form: id }, errors)
 }
 
@@ -95,10 +92,10 @@ async function drawUnlockForm(
     await unlockField(request, office, errors),
     submitRow(texts.continue),
   ])
-  const hasKey = (await heldKey(folder, office)) !== undefined
+  const hasKey = await heldKey(folder, office)
   return {
     title,
     errors,
-    body: [paragraph(story), hasKey ? form : paragraph(linkButton('keys', texts.keys.title))],
+    body: [paragraph(story), hasKey ? form : buttonParagraph('keys', texts.keys.title)],
   }
 }

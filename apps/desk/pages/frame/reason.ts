@@ -8,5 +8,5 @@ import { details } from './components.ts'
  * `exact` in a collapsed section below it.
  */
 export function reasonHtml(texts: Texts, translated: Html, exact: Html): Html {
-  return texts.tag === 'en' ? exact : html`${translated}${details(texts.details, exact)}`
+  return texts.tag === 'en' ? exact : html`${[translated, details(texts.details, exact)]}`
 }

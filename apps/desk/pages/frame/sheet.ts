@@ -56,25 +56,25 @@ function drawQuestion({
   decision,
 }: WordedQuestion): Html {
   return section({ class: 'ballot' }, [
-    subheading([number && html`<span class="place">${number}</span>`, userText(text)]),
+    subheading([number && tagged('span', number, { class: 'place' }), userText(text)]),
     remark(userText(rule)),
     // On a shared line, the name of one grade could look like several grades.
     grades.length > 0 && list(grades.map(userText), 'numbers', { class: 'quiet' }),
     document?.address && paragraph(link(document.address, [userText(document.name), ' (PDF)'])),
-    notes.map((note) => remark(note)),
+    notes.map(remark),
     drawAnswers(answers),
     decision.map(drawSentences),
   ])
 }
 
 function drawSentences(sentences: string): Html {
-  return paragraph(html`<bdi>${lineHtml(sentences)}</bdi>`)
+  return paragraph(tagged('bdi', lineHtml(sentences)))
 }
 
 function drawAnswers(answers: readonly WordedAnswer[]): Html {
   const items = answers.map(({ text, cost, category, statement, picture, candidates }) => {
-    const named = cost === undefined ? userText(text) : html`${userText(text)} ${strong(userText(cost))}`
-    const line = category ? html`${named} ${quiet(category)}` : named
+    const named = [userText(text), cost && [' ', strong(userText(cost))]]
+    const line = html`${named}${category && [' ', quiet(category)]}`
     const profile = [pictureHtml(picture), block({}, [line, statement && proseHtml(statement)])]
     return [
       (statement ?? picture) ? block({ class: 'presented' }, profile) : line,

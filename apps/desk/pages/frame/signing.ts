@@ -91,10 +91,10 @@ export async function signAct<P extends ActPlan, Outcome>(
   // A double click sends the form twice. The second request then leads to the outcome of the first.
   const isRepeated = (): boolean => {
     const last = work.at(next)
-    return last?.plan === shown && (last.state === 'running' || last.since > request.now)
+    return last?.plan === shown && (last.state === 'running' || last.since > now)
   }
   if (isRepeated()) return { goTo: next }
-  if (shown !== hashOfPlan(plan)) return draw({ '': translate(say.signing.changed, texts.tag) })
+  if (shown !== hashOfPlan(plan)) return draw(refuseStalePlan(request, form))
 
   const accepting = takeDisclosure(request, plan, form)
   if ('errors' in accepting) return draw(accepting.errors, form)
@@ -117,7 +117,7 @@ export async function signAct<P extends ActPlan, Outcome>(
         try {
           outcome = await act.sign(approved, approving)
         } catch (error) {
-          if (signing.onFailed === undefined) throw error
+          if (!signing.onFailed) throw error
           return signing.onFailed(error, approving)
         }
         await signing.onSigned?.(outcome, approving).catch((error: unknown) => {
@@ -131,8 +131,7 @@ export async function signAct<P extends ActPlan, Outcome>(
 
 /** Returns a plan with its consequences. Only a plan with acts needs the network. */
 export async function addConsequences<P extends ActPlan>({ network }: DeskPageRequest, plan: P): Promise<P> {
-  if (network === undefined || !plan.acts?.length) return plan
-  return withConsequences(await network.client(), plan)
+  return network && plan.acts?.length ? withConsequences(await network.client(), plan) : plan
 }
 
 /** Draws the problems and warnings of a plan. */

@@ -15,14 +15,9 @@ export function timeFields(
   const parts = partsOf(value)
   const part = (kind: 'date' | 'time'): Html => {
     const id = `${name}-${kind}`
-    const attributes = attributesOf({
-      type: kind,
-      id,
-      name: id,
-      value: parts[kind],
-      ...errorAttributes(id, errors),
-    })
-    return html`<span><label for="${id}">${texts.draft[kind]}</label> <input${attributes}></span>`
+    const attributes = attributesOf(errorAttributes(id, errors))
+    const input = html`<input type="${kind}" id="${id}" name="${id}" value="${parts[kind]}"${attributes}>`
+    return tagged('span', [tagged('label', texts.draft[kind], { for: id }), ' ', input])
   }
 
   const help = hint && html`<span class="hint">${hint}</span>`
@@ -38,8 +33,5 @@ export function timeFrom(form: SubmittedForm, name: string): string {
 
 /** Splits a local time into the values of the two fields. */
 export function partsOf(text: string): { readonly date: string; readonly time: string } {
-  return {
-    date: /\d{4}-\d\d-\d\d/.exec(text)?.[0] ?? '',
-    time: /(?<!\d)\d\d:\d\d/.exec(text)?.[0] ?? '',
-  }
+  return { date: /\d{4}-\d\d-\d\d/.exec(text)?.[0] ?? '', time: /(?<!\d)\d\d:\d\d/.exec(text)?.[0] ?? '' }
 }

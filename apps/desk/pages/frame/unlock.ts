@@ -25,7 +25,7 @@ export async function unlockField(
 ): Promise<PageContent> {
   const hint = texts.signing.staysOpen({ minutes: KEYS_OPEN_MS / 60_000 })
   return (
-    (await keyring.key(office)) === undefined && [
+    !(await keyring.key(office)) && [
       html`<input type="text" name="username" value="${office}" autocomplete="username" hidden>`,
       field({ name: 'passphrase', label: texts.passphrase, hint, type: 'password' }, errors),
     ]
@@ -40,6 +40,5 @@ export async function unlocked(
 ): Promise<{ readonly key: SigningKey } | { readonly errors: FieldErrors }> {
   const typed = form.exact('passphrase')
   const key = await keyring.unlock(office, typed)
-  if (key !== undefined) return { key }
-  return { errors: { passphrase: typed === '' ? texts.signing.locked : texts.errors['passphrase-wrong'] } }
+  return key ? { key } : { errors: { passphrase: typed ? texts.errors['passphrase-wrong'] : texts.signing.locked } }
 }

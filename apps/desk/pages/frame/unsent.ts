@@ -55,9 +55,9 @@ export async function withEdits(
   return {
     ...screen,
     body: [
-      isLocked && paragraph(link(linkTo('unlock', { next: place }), t.unlock)),
+      isLocked && linkParagraph(linkTo('unlock', { next: place }), t.unlock),
       body,
-      forms !== null && block(data, forms.some((form) => form in edits) && line),
+      !!forms && block(data, forms.some((form) => form in edits) && line),
     ],
   }
 }

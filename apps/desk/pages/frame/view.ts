@@ -82,11 +82,10 @@ export function drawParts(parts: readonly WordedPart[]): PageContent {
 /** Draws a table whose first row has the headings, and whose first column has the labels. */
 export function numbersTable([head = [], ...rows]: readonly (readonly HtmlPart[])[]): Html {
   const [first, ...columns] = head
-  const heads = columns.map((name) => html`<th scope="col" class="number">${name}</th>`)
-  const body = rows.map(([label, ...numbers]) => {
-    const cells = numbers.map((number) => html`<td class="number">${number}</td>`)
-    return html`<tr><th scope="row">${label}</th>${cells}</tr>`
-  })
-  return html`<table><thead><tr><th scope="col">${first}</th>${heads}</tr></thead>
-<tbody>${stack(body)}</tbody></table>`
+  const heads = columns.map((name) => tagged('th', name, { scope: 'col', class: 'number' }))
+  const body = rows.map(([label, ...numbers]) => [
+    tagged('th', label, { scope: 'row' }),
+    numbers.map((number) => tagged('td', number, { class: 'number' })),
+  ])
+  return tableOf([tagged('th', first, { scope: 'col' }), heads], body)
 }

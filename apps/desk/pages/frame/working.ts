@@ -15,14 +15,14 @@ import { translate } from './message.ts'
 export function workingScreen({ texts, work }: DeskPageRequest, pageUrl: string): DeskScreen | undefined {
   const standing = work.at(pageUrl)
   if (standing?.state !== 'running') return undefined
-  const bar = attributesOf({ 'aria-label': texts.working, max: 1, value: standing.share?.toFixed(2) })
+  const bar = { id: 'share', 'data-live': true, 'aria-label': texts.working, max: 1, value: standing.share?.toFixed(2) }
   return {
     title: texts.working,
     isWaiting: true,
     body: [
       paragraph(texts.workingStory, { class: 'waiting' }),
-      paragraph(html`<progress id="share" data-live${bar}></progress>`),
-      paragraph(linkButton(pageUrl, texts.lookAgain, 'secondary')),
+      paragraph(tagged('progress', '', bar)),
+      buttonParagraph(pageUrl, texts.lookAgain, 'secondary'),
     ],
   }
 }
@@ -35,7 +35,7 @@ export function workReport({ texts, work, now, query }: DeskPageRequest, pageUrl
     heading(texts.failedAt({ time: formatOf(texts).recentTime(last.since, now) })),
     errorHtml(texts, last.error, query.election),
     last.error instanceof LockedError &&
-      paragraph(linkButton(linkTo('unlock', { next: pageUrl }), texts.safekeeping.unlock.title, 'secondary')),
+      paragraph(sideButton('unlock', { next: pageUrl }, texts.safekeeping.unlock.title)),
   ])
 }
 

@@ -7,14 +7,14 @@ import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { paragraph, withLink } from '../frame/components.ts'
 import type { DeskPageRequest, ScreenNotice } from '../page.ts'
 
-const needsNotice = (members: Genesis): boolean => members.validators.length === 1 || hasVacancy(members)
+
 
 /** Asks the network only if the last known members need a notice, so that other desks never wait for it. */
 export async function findNetworkNotices(
   { texts, network }: DeskPageRequest,
   path: string,
 ): Promise<readonly ScreenNotice[]> {
-  if (network === undefined || !needsNotice(network.members)) return []
+  if (!network || (network.members.validators.length !== 1 && !hasVacancy(network.members))) return []
   const members = (await network.offices()).value?.next
   if (members === undefined) return []
 

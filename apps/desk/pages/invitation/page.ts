@@ -33,7 +33,7 @@ import { redrawing, refuseForm, requireFile } from '../refusals.ts'
 export const invitationPage: DeskPage = {
   path: 'invitation',
   needsNoNetwork: true,
-  show: async (request) => (request.network === undefined ? drawInvitation(request) : { goTo: 'network' }),
+  show: async (request) => (request.network ? { goTo: 'network' } : drawInvitation(request)),
   submit: redrawing(submit, drawInvitation),
 }
 
@@ -52,10 +52,7 @@ function drawInvitation(
       paragraph(t.story),
       fileForm('invitation', [
         field({ name: 'invitation', label: t.file, type: 'file', ...again }, errors),
-        field(
-          { name: 'id', label: texts.network.id, hint: t.idHint, value: form?.text('id') ?? '', ...DICTATED },
-          errors,
-        ),
+        dictatedField('id', texts.network.id, t.idHint, errors, form),
         submitRow(texts.network.find),
       ]),
     ],
@@ -63,7 +60,7 @@ function drawInvitation(
 }
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
-  if (request.network !== undefined) return { goTo: 'network' }
+  if (request.network) return { goTo: 'network' }
 
   const { texts, folder } = request
   const t = texts.invitation
@@ -96,7 +93,7 @@ async function fetchSettings(
   invitation: Invitation,
 ): Promise<Partial<DeskSettings> | { readonly error: unknown }> {
   const named = normaliseWebAddress(invitation.page ?? '')
-  const quiet = { warn: () => {}, signal: () => AbortSignal.timeout(SITE_TIMEOUT_MS) }
+  const quiet = { warn() {}, signal: () => AbortSignal.timeout(SITE_TIMEOUT_MS) }
   const offices = await withClient(trust, invitationPeers(invitation), quiet, ({ client }) =>
     asResult(client.genesis()),
   )
@@ -104,7 +101,7 @@ async function fetchSettings(
 
   const pages = listValidatorPageUrls(offices.value.next.validators)
   const peers = genesisPeers(offices.value.next)
-  if (named === undefined || !pages.includes(named)) return { peers }
+  if (!named || !pages.includes(named)) return { peers }
 
   const site = await readSite(named, quiet.signal()).catch(ignoreError)
   if (site === undefined) return { peers, page: [named] }

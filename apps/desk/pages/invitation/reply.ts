@@ -35,8 +35,9 @@ export const replyFilePage: DeskPage = {
 }
 
 async function loadCards({ folder }: DeskPageRequest): Promise<readonly Card[]> {
-  const paths = (await heldOffices(folder)).map(({ office }) => cardFileOf(keyPath(folder, office)))
-  return mapAsync(paths, (path) => readBytesAs(path, MAX_CARD_BYTES, decodeCard))
+  return mapAsync(await heldOffices(folder), ({ office }) =>
+    readBytesAs(cardFileOf(keyPath(folder, office)), MAX_CARD_BYTES, decodeCard),
+  )
 }
 
 async function show(request: DeskPageRequest): Promise<DeskScreen> {
@@ -80,7 +81,7 @@ async function drawAdmission(request: DeskPageRequest, held: readonly HeldOffice
   ])
   const again = buttonParagraph('reply', texts.lookAgain, 'secondary')
 
-  if (offices !== undefined) {
+  if (offices) {
     const isAdmittedAt = (height: number): boolean =>
       held.every(({ office, publicKey }) => nameInNetwork({ next: offices.at(height) }, office, publicKey))
     if (isAdmittedAt(offices.height + 1)) {
@@ -94,7 +95,7 @@ async function drawAdmission(request: DeskPageRequest, held: readonly HeldOffice
 
     const heights = decisions?.amendments.map(({ measure }) => measure.from) ?? []
     const from = heights.find((height) => height > offices.height && isAdmittedAt(height))
-    if (from !== undefined) {
+    if (from) {
       const time = offices.time + (from - offices.height) * offices.next.parameters.heartbeatMs
       return [paragraph(t.decided({ time: formatOf(texts).recentTime(time, request.now) })), again]
     }
@@ -111,9 +112,7 @@ async function drawAdmission(request: DeskPageRequest, held: readonly HeldOffice
 }
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
-  if ((await heldOffices(request.folder)).length > 0) return { goTo: 'reply' }
-
-  for (const office of OFFICES.filter((choice) => [choice, 'both'].includes(form.text('offices'))))
-    await takeNew(request, office, form)
+  const chosen = OFFICES.filter((office) => [office, 'both'].includes(form.text('offices')))
+  if ((await heldOffices(request.folder)).length === 0) for (const office of chosen) await takeNew(request, office, form)
   return { goTo: 'reply' }
 }

@@ -33,8 +33,7 @@ export const keyFilePage: DeskPage = {
   path: 'key-file',
   show: async ({ folder, query }) => {
     const office = officeOf(query.office)
-    const content = await loadKeyFile(folder, office)
-    return savedFile(`${office}.key`, content)
+    return savedFile(`${office}.key`, await loadKeyFile(folder, office))
   },
 }
 
@@ -44,14 +43,14 @@ async function drawKeyBackup(
 ): Promise<DeskScreen> {
   const t = texts.keys
   const held = await heldOffices(folder)
-  const missing = held.filter(({ isBackedUp }) => !isBackedUp)
+  const isDone = held.every(({ isBackedUp }) => isBackedUp)
 
   return {
     title: t.backupTitle,
     back: ['keys', t.title],
     errors,
     body: [
-      held.length > 0 && missing.length === 0 ? paragraph(t.allCopied) : paragraph(t.backupStory),
+      paragraph(held.length > 0 && isDone ? t.allCopied : t.backupStory),
       list(
         held.map(({ office, isBackedUp }) =>
           withDetail(
@@ -61,8 +60,7 @@ async function drawKeyBackup(
         ),
         'rows',
       ),
-      missing.length === 0
-        ? buttonParagraph('elections', texts.continue)
+      isDone ? buttonParagraph('elections', texts.continue)
         : fileForm('backup', [fileField('copy', t.copyFile, errors), submitRow(t.check)]),
     ],
   }
@@ -72,7 +70,10 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   const { texts, folder } = request
   const copy = await requireFile(request, form, 'copy')
 
-  const isSame =
-    copy.bytes.length <= MAX_KEY_FILE_BYTES && (await verifyKeyBackup(folder, copy.bytes)) !== undefined
-  return isSame ? { goTo: 'backup' } : refuseForm({ copy: texts.keys.badCopy })
+  for (const { office } of await heldOffices(folder))
+    if (equalBytes(copy.bytes, await loadKeyFile(folder, office))) {
+      await noteKeyBackup(folder, office)
+      return { goTo: 'backup' }
+    }
+  return refuseForm({ copy: texts.keys.badCopy })
 }

@@ -54,8 +54,7 @@ export const cardPage: DeskPage = {
   path: 'card',
   show: async ({ folder, query }) => {
     const office = officeOf(query.office)
-    const card = cardFileOf(keyPath(folder, office))
-    return savedFile(`${office}.card.json`, await readInput(card, MAX_CARD_BYTES), 'json')
+    return savedFile(`${office}.card.json`, await readInput(cardFileOf(keyPath(folder, office)), MAX_CARD_BYTES), 'json')
   },
 }
 
@@ -67,17 +66,13 @@ export function officeOf(text: string | undefined): DeskOffice {
 async function showKeys(request: DeskPageRequest): Promise<DeskScreen> {
   const { texts, folder } = request
   const held = await heldOffices(folder)
-  const parts = OFFICES.map(async (office) => {
+  const { offices, duties, none, getFor, title, story } = texts.keys
+  const parts = await mapAsync(OFFICES, async (office) => {
     const key = held.find((holder) => holder.office === office)
     return section({}, [
-      heading(texts.keys.offices[office]),
-      remark(texts.keys.duties[office]),
-      key === undefined
-        ? [
-            paragraph(texts.keys.none),
-            buttonParagraph(linkTo('key', { office }), texts.keys.getFor[office], 'secondary'),
-          ]
-        : await drawKeyStatus(request, key),
+      heading(offices[office]),
+      remark(duties[office]),
+      key ? await drawKeyStatus(request, key) : [paragraph(none), paragraph(sideButton('key', { office }, getFor[office]))],
     ])
   })
 
@@ -88,38 +83,35 @@ async function showKeys(request: DeskPageRequest): Promise<DeskScreen> {
   ]
 
   return {
-    title: texts.keys.title,
-    body: [paragraph(texts.keys.story), await Promise.all(parts), !request.network?.isPractice && links],
+    title,
+    body: [paragraph(story), parts, !request.network?.isPractice && links],
   }
 }
 
 async function drawKeyStatus(
   { texts, network }: DeskPageRequest,
   { office, name, publicKey }: HeldOffice,
-): Promise<Html> {
+): Promise<PageContent> {
   const t = texts.keys
-  const reading = await network!.offices()
-  if (reading.value === undefined) return paragraph(t.unknownOffice({ name }))
+  const { value: offices } = await network!.offices()
+  if (!offices) return paragraph(t.unknownOffice({ name }))
 
-  const known = nameInNetwork(reading.value, office, publicKey)
-  if (known !== undefined) return paragraph(t.inOffice({ name: known }))
-  if (isRemoved(reading.value, office, publicKey))
-    return stack([
-      paragraph(texts.successor.removed),
-      buttonParagraph(linkTo('replace-key', { office }), texts.replaceKey.title),
-    ])
+  const known = nameInNetwork(offices, office, publicKey)
+  if (known) return paragraph(t.inOffice({ name: known }))
+  if (isRemoved(offices, office, publicKey))
+    return [paragraph(texts.successor.removed), buttonParagraph(linkTo('replace-key', { office }), texts.replaceKey.title)]
 
-  return stack([
+  return [
     buttonParagraph('reply', texts.invitation.reply),
     paragraph(t.notInOffice({ name })),
-    buttonParagraph(linkTo('card', { office }), t.card, 'secondary'),
+    paragraph(sideButton('card', { office }, t.card)),
     remark(t.cardStory),
-  ])
+  ]
 }
 
 /** Draws the fields that {@link takeNew} reads. */
-export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?: SubmittedForm): Html {
-  return stack([
+export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?: SubmittedForm): PageContent {
+  return [
     namedField(t, 'name', form?.text('name') ?? '', errors, {
       more: { autocomplete: 'organization' },
     }),
@@ -128,7 +120,7 @@ export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?
       errors,
     ),
     field({ name: 'again', label: t.again, ...OTHER_PASSPHRASE }, errors),
-  ])
+  ]
 }
 
 function drawKeyForms(
@@ -175,7 +167,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if (await heldKey(request.folder, office)) {
     // A double click sends the form again, with the passphrase of the key that it has just stored.
     const typed = form.exact('passphrase') || form.exact('file-passphrase')
-    const isRepeated = (await openKey(request.folder, office, typed)) !== undefined
+    const isRepeated = await openKey(request.folder, office, typed)
     return { goTo: isRepeated ? 'backup' : linkTo('replace-key', { office }) }
   }
 
@@ -195,10 +187,10 @@ export async function takeNew(
   const passphrase = normalisePassphrase(form.exact('passphrase'))
   checkForm({
     name: !isValidPartyName(name) && (name.length > most ? texts.letters.tooLong({ most }) : t.noName),
-    passphrase: findPassphraseError(passphrase) !== undefined && t.shortPassphrase,
+    passphrase: findPassphraseError(passphrase) && t.shortPassphrase,
     again: form.exact('passphrase') !== form.exact('again') && t.differ,
   })
-  await createKey(folder, { office, name }, { passphrase })
+  await storeKey(folder, { office, name }, passphrase)
 }
 
 /**
@@ -210,7 +202,7 @@ async function takeFile(request: DeskPageRequest, office: DeskOffice, form: Subm
   const t = texts.keys
   const file = await requireFile(request, form, 'file')
   const passphrase = normalisePassphrase(form.exact('file-passphrase'))
-  if (findPassphraseError(passphrase) !== undefined) refuseForm({ 'file-passphrase': t.shortPassphrase })
+  if (findPassphraseError(passphrase)) refuseForm({ 'file-passphrase': t.shortPassphrase })
 
   const key = await unlockKeyFile(file, office, passphrase).catch(
     refuseKeyFile(texts, 'file', 'file-passphrase'),
@@ -219,7 +211,7 @@ async function takeFile(request: DeskPageRequest, office: DeskOffice, form: Subm
   const offices = (await network!.offices()).value ?? refuseForm({ '': texts.errors['no-peer'] })
   const name = nameInNetwork(offices, office, key.publicKey) ?? refuseForm({ file: t.strangeKey })
 
-  await storeKey(folder, { office, name }, key.privateKey, { passphrase })
+  await storeKey(folder, { office, name }, passphrase, key.privateKey)
 }
 
 /** Returns a handler that shows an error of {@link unlockKeyFile} at the field of the file, or of its passphrase. */

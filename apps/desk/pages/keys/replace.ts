@@ -61,13 +61,13 @@ export async function findKeyNotices(
   const notice = (sentence: string, query = {}): readonly ScreenNotice[] => [
     { rank: 'act', deadline: 0, content: paragraph(withLink(sentence, linkTo(PATH, query), t.title)) },
   ]
-  if (network === undefined || path === PATH) return []
+  if (!network || path === PATH) return []
   if (errors.passphrase === texts.errors['passphrase-wrong']) return notice(t.forgotten)
   if (path === 'keys') return []
 
   for (const { office, publicKey } of await heldOffices(folder).catch(() => [])) {
     // A desk whose keys are among the last known members never waits for the network here.
-    if (nameInNetwork({ next: network.members }, office, publicKey) !== undefined) continue
+    if (nameInNetwork({ next: network.members }, office, publicKey)) continue
     const offices = (await network.offices()).value
     if (offices && isRemoved(offices, office, publicKey)) return notice(t.removed[office], { office })
   }
@@ -98,7 +98,7 @@ async function drawReplacement(request: DeskPageRequest, errors: FieldErrors = {
 
   const old = await findOldKeys(request)
   const isOpen =
-    query.found !== undefined || held.length === 0 || (errors.old ?? errors.passphrase) !== undefined
+    query.found !== undefined || held.length === 0 || !!(errors.old ?? errors.passphrase)
   return {
     ...frame,
     body: [
@@ -117,7 +117,7 @@ async function drawReopening(request: DeskPageRequest, errors: FieldErrors): Pro
     // While the old key holds its office, it comes back itself, and its files stay as they are.
     const isLeft = !(offices && nameInNetwork(offices, key.office, key.publicKey))
     const isLocked = (await heldKey(folder, key.office)) && !(await keyring.key(key.office))
-    if (isLocked && (isLeft || errors.passphrase !== undefined) && (await hasFilesToOpen(folder, key)))
+    if (isLocked && (isLeft || errors.passphrase) && (await hasFilesToOpen(folder, key)))
       locked = key.office
   }
 
@@ -134,7 +134,7 @@ async function drawReopening(request: DeskPageRequest, errors: FieldErrors): Pro
 export async function findOldKeys({
   folder,
 }: Pick<DeskPageRequest, 'folder'>): Promise<readonly StoredKey[]> {
-  const keys = [...(await listOldKeys(folder))]
+  const keys = await listOldKeys(folder)
   for (const held of await heldOffices(folder))
     if (await hasFilesAside(folder, held.publicKey))
       keys.push({ ...held, path: keyPath(folder, held.office) })
@@ -163,18 +163,14 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   const opened: (StoredKey & SigningKey)[] = []
   for (const key of await findOldKeys(request)) {
     const privateKey = await unlockKey(key, form.exact('old'))
-    if (privateKey !== undefined) opened.push({ ...key, privateKey })
+    if (privateKey) opened.push({ ...key, privateKey })
   }
   if (opened.length === 0) refuseForm({ old: texts.errors['passphrase-wrong'] })
 
   const offices = (await network?.offices())?.value ?? refuseForm({ '': texts.errors['no-peer'] })
   for (const key of opened) {
-    const currentKey = await heldKey(folder, key.office)
-    if (
-      !nameInNetwork(offices, key.office, key.publicKey) ||
-      (currentKey && nameInNetwork(offices, key.office, currentKey))
-    )
-      continue
+    const isInOffice = (publicKey?: Uint8Array): boolean => !!publicKey && !!nameInNetwork(offices, key.office, publicKey)
+    if (!isInOffice(key.publicKey) || isInOffice(await heldKey(folder, key.office))) continue
     keyring.lock()
     await useKeyAgain(folder, key)
   }
@@ -183,11 +179,10 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   for (const key of opened) {
     if (!(await hasFilesToOpen(folder, key))) continue
     const currentKey = await heldKey(folder, key.office)
-    needsKey ||= currentKey === undefined
-    if (currentKey === undefined) continue
+    needsKey ||= !currentKey
+    if (!currentKey) continue
 
-    const same = opened.find(hasPublicKey(currentKey))
-    const present = same ?? orRefuse(await unlocked(request, key.office, form)).key
+    const present = opened.find(hasPublicKey(currentKey)) ?? orRefuse(await unlocked(request, key.office, form)).key
     const bringBack = (): Promise<void> => bringFilesBack(folder, key, present)
     await (key.office === 'registrar' ? keyring.holding(present, bringBack) : bringBack())
   }

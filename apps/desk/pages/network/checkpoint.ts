@@ -12,28 +12,15 @@ import { submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
 import { refuseForm } from '../refusals.ts'
 
-export function checkpointForm(
-  { texts }: DeskPageRequest,
-  errors: FieldErrors,
-  form?: SubmittedForm,
-): PageContent {
-  const t = texts.network
-  const id = {
-    name: 'present',
-    label: t.presentId,
-    hint: t.presentIdHint,
-    value: form?.text('present') ?? '',
-    ...DICTATED,
-  }
+/** Draws the field for an id that an operator reads aloud. It keeps the text of the refused `form`. */
+export function dictatedField(name: string, label: string, hint: string, errors: FieldErrors, form?: SubmittedForm): Html {
+  return field({ name, label, hint, value: form?.text(name) ?? '', ...DICTATED }, errors)
+}
 
-  return details(
-    t.renew,
-    [
-      paragraph(t.renewStory),
-      postForm('network', [field(id, errors), submitRow(t.find, undefined, 'secondary')]),
-    ],
-    errors.present !== undefined,
-  )
+export function checkpointForm({ network: t }: Texts, errors: FieldErrors, form?: SubmittedForm): PageContent {
+  const id = dictatedField('present', t.presentId, t.presentIdHint, errors, form)
+  const content = [paragraph(t.renewStory), postForm('network', [id, submitRow(t.find, undefined, 'secondary')])]
+  return details(t.renew, content, 'present' in errors)
 }
 
 /** Takes the checkpoint whose id the clerk has typed. Refuses the form if no peer shows one. */
@@ -45,9 +32,9 @@ export async function renewCheckpoint(
   const dictated = await fetchDictatedTrust(network!.trust, network!.peers, form.text('present'))
   if ('mismatch' in dictated) refuseForm({ present: describeMismatch(texts, dictated, t.unknownId) })
   // The network id says nothing about changes, so it must not take a checkpoint away.
-  if (dictated.trust.checkpoint === undefined) refuseForm({ present: t.needsPresentId })
+  const checkpoint = dictated.trust.checkpoint ?? refuseForm({ present: t.needsPresentId })
 
-  await network!.replaceCheckpoint(dictated.trust.checkpoint)
+  await network!.replaceCheckpoint(checkpoint)
   await folder.saveCheckpoint(dictated.trust)
 }
 

@@ -64,9 +64,9 @@ async function drawChoice(
     details(
       t.orFile,
       field({ name: 'genesis', label: t.orFile, hint: t.orFileHint, type: 'file' }, errors),
-      errors.genesis !== undefined,
+      'genesis' in errors,
     ),
-    namedField(t, 'id', form?.text('id') ?? '', errors, DICTATED),
+    dictatedField('id', t.id, t.idHint, errors, form),
     submitRow(t.find, undefined, 'secondary'),
   ])
 
@@ -103,8 +103,10 @@ async function drawNetwork(
   const [reading, isOld] = await Promise.all([network!.offices(), network!.isTooOld()])
   const parties = reading.value?.next ?? trust.genesis
 
-  const names = (members: readonly { readonly name: string }[]): string =>
-    namesText(texts, listNames(members))
+  const names = (office: 'validators' | 'administrators' | 'registrars'): LabelledValue => [
+    t[office],
+    namesText(texts, listNames(parties[office])),
+  ]
   const hasChanged = lastCheckpointChangeOf(trust) !== undefined
   const isInDoubt = ['fork', 'untrusted-answer'].includes(reading.problem?.code ?? '')
   const id = (bytes: Uint8Array): Html => html`<span class="exact id">${idText(bytes)}</span>`
@@ -114,14 +116,14 @@ async function drawNetwork(
     errors,
     body: [
       reading.value &&
-        reading.problem === undefined &&
+        !reading.problem &&
         paragraph(t.reachable({ time: formatOf(texts).recentTime(reading.value.time, now) })),
       isOld && largePanel(paragraph(texts.errors['wrong-version'])),
       facts([
         [t.name, trust.genesis.network],
-        [t.validators, names(parties.validators)],
-        [t.administrators, names(parties.administrators)],
-        [t.registrars, names(parties.registrars)],
+        names('validators'),
+        names('administrators'),
+        names('registrars'),
         [t.peers, peers.length === 0 ? t.peersOfGenesis : html`<bdi dir="ltr">${peers.join(', ')}</bdi>`],
         [t.idName, id(trust.networkId)],
         hasChanged && [t.presentId, id(presentId(trust))],
@@ -134,7 +136,7 @@ async function drawNetwork(
           parties.validators.map((validator) => validator.publicKey),
         ) ||
         form !== undefined) &&
-        checkpointForm(request, errors, form),
+        checkpointForm(texts, errors, form),
       !trust.genesis.practice && [
         remark(t.otherStory),
         heading(texts.practice.title),
@@ -149,9 +151,9 @@ async function drawNetwork(
 }
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
-  if (request.network !== undefined) {
+  if (request.network) {
     // An old tab may send the form that chooses a network again.
-    if (form.text('present') !== '') await renewCheckpoint(request, form)
+    if (form.text('present')) await renewCheckpoint(request, form)
     return { goTo: 'network' }
   }
 
@@ -161,63 +163,39 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   const file = await form.file('genesis')
   const address = form.text('address')
   const typed = form.text('id')
-  checkForm({ address: !file && address === '' && t.nothingChosen, id: typed === '' && t.noId })
+  checkForm({ address: !file && !address && t.nothingChosen, id: !typed && t.noId })
 
-  const found = await fetchNetwork(file?.bytes, address)
-  const siteErrors: Readonly<Record<string, string>> = t.siteErrors
-  if ('error' in found) {
-    const screen = await drawChoice(
-      request,
-      { address: siteErrors[codeOf(found.error) ?? ''] ?? errorText(texts, found.error) },
-      form,
-    )
-    return withContentAbove(screen, errorDetails(texts, found.error))
+  let found: NetworkSource
+  try {
+    found = address ? await fetchSite(address, file?.bytes) : { genesis: file!.bytes, peers: [], page: [] }
+  } catch (error) {
+    const siteErrors: Readonly<Record<string, string>> = t.siteErrors
+    const screen = await drawChoice(request, { address: siteErrors[codeOf(error) ?? ''] ?? errorText(texts, error) }, form)
+    return withContentAbove(screen, errorDetails(texts, error))
   }
 
-  const fieldName = file === undefined ? 'address' : 'genesis'
+  const fieldName = file ? 'genesis' : 'address'
   const parsed = valueIn(parseGenesis(found.genesis)) ?? refuseForm({ [fieldName]: t.genesisInvalid })
   if (parsed.practice) refuseForm({ [fieldName]: texts.practice.notReal })
 
-  const founding = { genesis: parsed, networkId: networkIdOf(found.genesis) }
-  const dictated = await fetchDictatedTrust(
-    founding,
-    found.peers.length > 0 ? found.peers : knownPeers(founding),
-    typed,
-  )
-  if ('mismatch' in dictated) refuseForm({ id: describeMismatch(texts, dictated) })
-
   const { genesis, ...settings } = found
+  const founding = { genesis: parsed, networkId: networkIdOf(genesis) }
+  const dictated = await fetchDictatedTrust(founding, found.peers.length > 0 ? found.peers : knownPeers(founding), typed)
+  if ('mismatch' in dictated) refuseForm({ id: describeMismatch(texts, dictated) })
   await folder.setNetwork(genesis, settings, dictated.trust)
   return { goTo: 'keys' }
 }
 
 interface NetworkSource {
   readonly genesis: Uint8Array
-  readonly peers: string[]
+  readonly peers: readonly string[]
   readonly page: string[]
   readonly contact?: string
 }
 
-/**
- * Reads the network's details from a genesis file or a website. If both are given, the genesis comes from the
- * file, and the website supplies only addresses and contact details.
- */
-async function fetchNetwork(
-  file: Uint8Array | undefined,
-  address: string,
-): Promise<NetworkSource | { readonly error: unknown }> {
-  if (address === '') return { genesis: file!, peers: [], page: [] }
-
-  try {
-    const { genesis, peers, address: page, office } = await readSite(address, new AbortController().signal)
-    const contact = compact([office?.name, office?.telephone, office?.email])
-    return {
-      genesis: file ?? genesis,
-      peers: [...peers],
-      page: parsePageAddress(page).ok ? [page] : [],
-      ...(contact.length > 0 && { contact: contact.join(', ') }),
-    }
-  } catch (error) {
-    return { error }
-  }
+/** Reads the network's details from a website. With a genesis `file`, the site supplies only addresses and contact. */
+async function fetchSite(address: string, file?: Uint8Array): Promise<NetworkSource> {
+  const { genesis, peers, address: page, office } = await readSite(address, new AbortController().signal)
+  const contact = compact([office?.name, office?.telephone, office?.email]).join(', ')
+  return { genesis: file ?? genesis, peers, page: parsePageAddress(page).ok ? [page] : [], ...(contact && { contact }) }
 }

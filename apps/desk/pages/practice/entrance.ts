@@ -33,7 +33,7 @@ export const entrancePage: DeskPage = {
   },
   submit: async (request, form) => {
     const { texts, practice } = request
-    const does = form.does
+    const { does } = form
     if (does === 'afresh' || does === 'delete') await practice.remove()
     if (does === 'delete') return { goTo: 'network' }
 

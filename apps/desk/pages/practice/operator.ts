@@ -8,13 +8,20 @@ import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { actions, heading, linkButton, list, paragraph, sheet, stack, verbatim } from '../frame/components.ts'
 import { type DeskPage, linkTo } from '../page.ts'
 
+const STYLE = html`<style>
+body { max-width: 42rem; margin: auto; padding: 1rem; font: 1.1rem/1.5 system-ui, sans-serif }
+</style>`
+
 export const operatorPage: DeskPage = {
   path: 'operator',
   needsNoNetwork: true,
   show: async ({ texts, query }) => {
     const t = texts.practice.operator
     if (query.save !== undefined)
-      return { content: drawFile(texts), type: HTML_TYPE, saveAs: 'psephos-operator.html' }
+      {
+      const body = tagged('body', tagged('main', [tagged('h1', t.heading), '\n', drawRequest(texts)]))
+      return { content: drawBarePage(texts, t.heading, body, STYLE), type: HTML_TYPE, saveAs: 'psephos-operator.html' }
+    }
 
     return {
       title: t.title,
@@ -29,32 +36,14 @@ export const operatorPage: DeskPage = {
 }
 
 function drawRequest({ practice: { operator: t } }: Texts): Html {
-  const code = (text: string): Html => paragraph(verbatim(text))
+  const step = (text: string, code: string): PageContent => [paragraph(text), paragraph(verbatim(code))]
   const steps = [
     paragraph(t.machine),
-    [paragraph(t.install), code('apt install ./psephos_*_amd64.deb')],
-    [paragraph(t.setup), code('psephos setup')],
-    [paragraph(t.invite), code('psephos invite --home DIR')],
-    [paragraph(t.admit), code('psephos admit FILE --home DIR')],
+    step(t.install, 'apt install ./psephos_*_amd64.deb'),
+    step(t.setup, 'psephos setup'),
+    step(t.invite, 'psephos invite --home DIR'),
+    step(t.admit, 'psephos admit FILE --home DIR'),
   ]
-  return stack([
-    paragraph(t.request),
-    list(steps, 'numbers'),
-    paragraph(t.guide),
-    code('docs/guides/operators.md'),
-  ])
+  return stack([paragraph(t.request), list(steps, 'numbers'), step(t.guide, 'docs/guides/operators.md')])
 }
 
-function drawFile(texts: Texts): string {
-  const title = texts.practice.operator.heading
-  const style = html`<style>
-body { max-width: 42rem; margin: auto; padding: 1rem; font: 1.1rem/1.5 system-ui, sans-serif }
-</style>`
-  return drawBarePage(
-    texts,
-    title,
-    html`<body><main><h1>${title}</h1>
-${drawRequest(texts)}</main></body>`,
-    style,
-  )
-}

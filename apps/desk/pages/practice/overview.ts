@@ -40,12 +40,12 @@ export const overviewPage: DeskPage = {
   path: OVERVIEW,
   show: async (request) => workingScreen(request, OVERVIEW) ?? drawOverview(request),
   submit: async (request, form) => {
-    const { work, folder } = request
-    const does = form.does
+    const { work } = request
+    const { does } = form
     const uuid = form.text('election')
     if (does === 'sample') await beginSample(request)
     if (does === 'neighbours')
-      await work.begin(OVERVIEW, () => neighboursVote(request, new ElectionFolder(folder, uuid)))
+      await work.begin(OVERVIEW, () => neighboursVote(request, folderOf(request, uuid)))
     if (does === 'close')
       await work.begin(OVERVIEW, async (reporter) => {
         await closeAndCount(request, uuid, reporter)
@@ -65,9 +65,8 @@ export function beginSample(request: DeskPageRequest): Promise<void> {
 async function drawOverview(request: DeskPageRequest): Promise<DeskScreen> {
   const { texts, folder, network } = request
   const t = texts.practice
-  const members = liveAmong(await network!.knownMembers(await electionsIn(folder))).sort(
-    (a, b) => b.planned.opensAt - a.planned.opensAt,
-  )
+  const live = liveAmong(await network!.knownMembers(await electionsIn(folder)))
+  const members = sortDescending(live, ({ planned }) => planned.opensAt)
   const ownBallots = await mapAsync(members, (member) => hasClerkVoted(request, member))
   const version = [...members.map(({ status }) => status), ...ownBallots].join()
 
@@ -135,14 +134,14 @@ async function votingStep(
   const [clerk, ...neighbours] = await loadCodeHolders(folder)
   if (clerk === undefined) return undefined
 
-  const [label, kind] = hasVoted ? [t.voteAgain, 'secondary' as const] : [t.vote, 'primary' as const]
+  const voting = letterLink(page, uuid, clerk.credential)
   const { letters } = await folder.progress.read()
   return [
     hasVoted
       ? paragraph(t.hasVoted({ name: clerk.name }))
       : [subheading(t.first), paragraph(t.voteStory({ name: clerk.name }))],
     actions(
-      linkButton(letterLink(page, uuid, clerk.credential), label, kind, NEW_TAB),
+      linkButton(voting, hasVoted ? t.voteAgain : t.vote, hasVoted ? 'secondary' : 'primary', NEW_TAB),
       letters && linkButton(linkTo('letters-file', uuid, { letter: 0 }), t.letter, 'secondary', NEW_TAB),
       voted < Math.min(neighbours.length, NEIGHBOURS_MAX) &&
         electionForm(OVERVIEW, uuid, button(t.neighbours, 'neighbours', 'secondary')),
@@ -158,7 +157,7 @@ function resultStep({ texts }: DeskPageRequest, { uuid, status, waitsFor }: Memb
     return actions(linkButton(linkTo('declaration', uuid), declaration), sideButton('result', uuid, result))
   return actions(
     linkButton(linkTo('result', uuid), result),
-    waitsFor !== undefined && sideButton('declare', uuid, declare),
+    waitsFor && sideButton('declare', uuid, declare),
   )
 }
 

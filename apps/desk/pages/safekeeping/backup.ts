@@ -31,14 +31,14 @@ async function drawBackup(
 ): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.safekeeping.backup
-  const onward = sideButton('election', uuid, texts.continue)
+  
   return {
     title: texts.elections.tasks['save-codes'],
     errors,
     body: electionForm('save-codes', uuid, [
       paragraph(t.story),
       await unlockField(request, 'registrar', errors),
-      actions(button(t.save), onward),
+      actions(button(t.save), sideButton('election', uuid, texts.continue)),
     ]),
   }
 }

@@ -64,10 +64,7 @@ function drawForm({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: S
           errors,
         ),
         field({ name: 'passphrase', label: texts.passphrase, type: 'password' }, errors),
-        field(
-          { name: 'id', label: texts.network.id, hint: t.idHint, value: form?.text('id') ?? '', ...DICTATED },
-          errors,
-        ),
+        dictatedField('id', texts.network.id, t.idHint, errors, form),
         submitRow(restore.take),
       ]),
     ],
@@ -87,20 +84,18 @@ async function recover(request: DeskPageRequest, form: SubmittedForm): Promise<R
   const network = new NetworkCache(carried.trust, carried.settings)
   try {
     const offices = await (await network.client()).genesis()
-    const holders = [...keys].map(([office, key]) => ({
+    const holders = [...keys].map(([office, own]) => ({
       office,
-      own: key,
-      name: nameInNetwork(offices, office, key.publicKey),
+      own,
+      name: nameInNetwork(offices, office, own.publicKey) ?? refuseForm({ keys: texts.keys.strangeKey }),
     }))
-    if (holders.some(({ name }) => name === undefined)) refuseForm({ keys: texts.keys.strangeKey })
 
     const { election } = claimsOf(file.bytes)
-    const vote = await resolveElection(network, new ElectionFolder(folder, election))
+    const vote = await resolveElection(network, folderOf(request, election))
     if (vote.members.length === 0) refuseForm({ '': texts.errors['no-peer'] })
 
-    for (const { office, own: key, name = '' } of holders) {
-      if (!isSameKey(await heldKey(folder, office), key.publicKey))
-        await storeKey(folder, { office, name }, key.privateKey, { passphrase })
+    for (const { office, own, name } of holders) {
+      if (!isSameKey(await heldKey(folder, office), own.publicKey)) await storeKey(folder, { office, name }, passphrase, own.privateKey)
       await noteKeyBackup(folder, office)
     }
 
@@ -120,7 +115,7 @@ async function openKeys(
   form: SubmittedForm,
   passphrase: string,
 ): Promise<ReadonlyMap<DeskOffice, SigningKey>> {
-  if (findPassphraseError(passphrase) !== undefined) refuseForm({ passphrase: texts.keys.shortPassphrase })
+  if (findPassphraseError(passphrase)) refuseForm({ passphrase: texts.keys.shortPassphrase })
 
   const files = await form.files('keys')
   const keys = new Map<DeskOffice, SigningKey>()
@@ -149,7 +144,7 @@ async function trustNetwork(
 ): Promise<CarriedNetwork> {
   const { sender, ...claims } = claimsOf(file)
   const carried = networkIn(openHandover(file, { ...claims, registrars: [sender] }, key))
-  if (carried === undefined) refuseForm({ file: texts.safekeeping.recover.noNetwork })
+  if (!carried) refuseForm({ file: texts.safekeeping.recover.noNetwork })
   if (carried.trust.genesis.practice) refuseForm({ file: texts.practice.notReal })
   if (equalBytes(sender, key.publicKey)) return carried
 

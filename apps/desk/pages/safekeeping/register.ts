@@ -48,7 +48,7 @@ async function drawRegister(
   if (!(await holdsRegister(request, election)))
     return {
       title,
-      body: [paragraph(html`${t.lacking} ${toRestore}`), backupForm(request, election)],
+      body: [paragraph([t.lacking, ' ', toRestore]), backupForm(request, election)],
     }
 
   return {
@@ -74,10 +74,9 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
   const linkOf = (path: string, text: string, query = {}): Html =>
     link(linkTo(path, election.uuid, query), text)
 
-  const editions = await loadEditions(request, election)
   const hasRegister = await holdsRegister(request, election)
-  const hasCodes = editions.some(holdsCodes)
-  const parts = files.roll === undefined || isDeleted(election) ? [] : partNames(election)
+  const hasCodes = (await loadEditions(request, election)).some(holdsCodes)
+  const parts = files.roll && !isDeleted(election) ? partNames(election) : []
   const registers = compact([
     ...parts.map((name, i) => linkOf('roll', name, i > 0 ? { register: 1 } : {})),
     hasRegister && linkOf('register', t.registers, { plain: 'registers' }),
@@ -92,7 +91,7 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
       isDeleted(election) ? paragraph(texts.voters.deleted) : list(openings),
       listBelow(paragraph(texts.codes.registerStory), registers),
       hasCodes && [paragraph(t.codesStory), list([linkOf('register', t.codes, { plain: 'codes' })])],
-      (files.paper?.sent ?? 0) > 0 && [
+      !!files.paper?.sent && [
         paragraph(texts.paper.fileStory),
         list([linkOf('paper-file', PLAIN_NAME)]),
       ],

@@ -40,7 +40,7 @@ export const restorePage: DeskPage = electionPage({
 /** Says that this desk lacks the register, and leads here unless the clerk has deleted it. */
 export function noRegisterHtml({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Html {
   if (snapshot.files.safekeeping?.register === 'deleted') return paragraph(texts.voters.deleted)
-  return paragraph(html`${texts.noRegister} ${taskLink(texts, 'restore', uuid)}`)
+  return paragraph([texts.noRegister, ' ', taskLink(texts, 'restore', uuid)])
 }
 
 async function drawForm(
@@ -64,7 +64,7 @@ async function drawForm(
       electionFileForm('restore', uuid, [
         fileField('file', t.file, errors),
         drawPlainFields(request, election, errors),
-        (errors['old-key'] ?? errors.old) !== undefined && [
+        (errors['old-key'] ?? errors.old) && [
           fileField('old-key', texts.keys.file, errors),
           field(
             {
@@ -114,9 +114,9 @@ async function openOldKey(
   form: SubmittedForm,
 ): Promise<SigningKey | undefined> {
   const publicKey = findBackupKey(backup)
-  if (publicKey === undefined || equalBytes(publicKey, ownKey.publicKey)) return undefined
+  if (!publicKey || equalBytes(publicKey, ownKey.publicKey)) return undefined
   const offices = (await network?.offices())?.value
-  if (offices === undefined || !isRemoved(offices, 'registrar', publicKey)) return undefined
+  if (!offices || !isRemoved(offices, 'registrar', publicKey)) return undefined
 
   const lacksKey = { 'old-key': texts.safekeeping.restore.oldKey }
   const file = (await form.file('old-key')) ?? refuseForm(lacksKey)

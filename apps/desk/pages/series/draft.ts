@@ -4,18 +4,18 @@
  */
 
 import { setOf } from '../../../../core/base/collections.ts'
-import { unique } from '../../../../core/base/lists.ts'
+import { compact, unique } from '../../../../core/base/lists.ts'
 import { CHOOSERS } from '../../../../core/election/rules/choice.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, typed, userText } from '../../../office/base/format/html.ts'
+import { html, typed, userText } from '../../../office/base/format/html.ts'
 import { FEW_VALUES_MAX } from '../../../office/base/limits.ts'
 import { nameKey } from '../../../office/importing/voters/names.ts'
 import { valueKey } from '../../../office/importing/voters/values.ts'
 import type { WardColumn } from '../../model/voters/wards.ts'
 import { beginsPaper, type DraftContent, linesOf, NEW_HEAD, type PaperHead } from '../../store/draft.ts'
-import type { SubmittedForm } from '../forms.ts'
+import { type FieldReader, type FieldWriter, writerAt } from '../draft/numbered.ts'
 import { attributesOf, block, details, type PageContent, quiet } from '../frame/components.ts'
-import { checkbox, field, fieldset, hidden } from '../frame/fields.ts'
+import { fieldset, hidden } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 
 export interface PaperFieldsView {
@@ -34,75 +34,72 @@ export function paperFields(texts: Texts, view: PaperFieldsView, number: number)
   const stored = draft.paperHeads[number - 1] ?? NEW_HEAD
   const isChosen = stored.column === CHOOSERS.column
   const head = isChosen ? { ...stored, column: '', values: [] } : stored
-  const values = { name: `values-${number}`, label: t.values, hint: t.valuesHint, lines: 2 }
+  const draw = writerAt(number, errors)
   const audience =
     wards.length > 0
-      ? wardFields(texts, view, number, head)
+      ? fieldset(
+          { name: draw.nameOf('column'), legend: t.audience, hint: t.tickHint },
+          wardFields(texts, wards, draw, head),
+          errors,
+        )
       : [
-          field(
-            { name: `column-${number}`, label: t.column, hint: t.columnHint, value: head.column },
-            errors,
-          ),
-          field({ ...values, value: head.values.join('\n') }, errors),
+          draw.input('column', t.column, head.column, { hint: t.columnHint }),
+          draw.input('values', t.values, head.values.join('\n'), { hint: t.valuesHint, lines: 2 }),
         ]
 
   return [
-    number > 1 && checkbox(`joins-${number}`, t.joins, !beginsPaper(head, number - 1)),
+    number > 1 && draw.box('joins', t.joins, !beginsPaper(head, number - 1)),
     block({ class: 'paper-head' }, [
-      field({ name: `paper-${number}`, label: t.name, hint: t.nameHint, value: head.name }, errors),
+      draw.input('paper', t.name, head.name, { hint: t.nameHint }),
       audience,
-      checkbox(`chosen-${number}`, t.chosen, isChosen),
+      draw.box('chosen', t.chosen, isChosen),
     ]),
   ]
 }
 
 function wardFields(
   { papers: t }: Texts,
-  { errors, wards = [] }: PaperFieldsView,
-  number: number,
+  wards: readonly WardColumn[],
+  { nameOf }: FieldWriter,
   head: PaperHead,
-): Html {
+): PageContent {
   const chosen = setOf(head.values, valueKey)
-  const columns = withChosen(wards, head).map(({ heading, values }, c) => {
+  return withChosen(wards, head).map(({ heading, values }, c) => {
     const isOwn = head.column === '' || nameKey(heading) === nameKey(head.column)
     const isTicked = (value: string): boolean => isOwn && chosen.has(valueKey(value))
     const boxes = values.map(({ value, voters }, i) => {
       const box = attributesOf({ checked: isTicked(value) })
       const count = voters === undefined ? undefined : quiet(t.voters({ count: voters }))
       return html`<label class="choice">
-<input type="checkbox" name="ward-${number}-${c}-${i}" value="${typed(value)}"${box}>
+<input type="checkbox" name="${nameOf('ward')}-${c}-${i}" value="${typed(value)}"${box}>
 <span>${userText(value)} ${count}</span></label>`
     })
     const isOpen = (c === 0 && values.length <= FEW_VALUES_MAX) || values.some(({ value }) => isTicked(value))
-    return details(userText(heading), [hidden(`heading-${number}-${c}`, heading), boxes], isOpen)
+    return details(userText(heading), [hidden(`${nameOf('heading')}-${c}`, heading), boxes], isOpen)
   })
-
-  return fieldset({ name: `column-${number}`, legend: t.audience, hint: t.tickHint }, columns, errors)
 }
 
 /** Adds the chosen values that the list lacks. Dropping them could give a ward's paper to all voters. */
 function withChosen(wards: readonly WardColumn[], { column, values }: PaperHead): readonly WardColumn[] {
   const wardColumn = wards.find(({ heading }) => nameKey(heading) === nameKey(column))
-  const offered = (column === '' ? wards : wardColumn ? [wardColumn] : []).flatMap((one) => one.values)
+  const offered = (column === '' ? wards : compact([wardColumn])).flatMap((one) => one.values)
   const keys = setOf(offered, ({ value }) => valueKey(value))
   const missing = values
     .filter((one) => !keys.has(valueKey(one)))
     .map((value) => ({ value, voters: wardColumn && 0 }))
   if (missing.length === 0) return wards
   if (wardColumn === undefined) return [...wards, { heading: column || '?', values: missing }]
-  return wards.map((one) =>
-    one === wardColumn ? { ...wardColumn, values: [...wardColumn.values, ...missing] } : one,
-  )
+  return wards.with(wards.indexOf(wardColumn), { ...wardColumn, values: [...wardColumn.values, ...missing] })
 }
 
-/** Reads the fields of question `number`. Ticks in several columns give no column, which is a mistake. */
-export function paperHeadFrom(form: SubmittedForm, number: number): PaperHead {
-  const name = form.text(`paper-${number}`)
-  const ticks = form.names.filter((one) => one.startsWith(`ward-${number}-`) && form.text(one) !== '')
-  const headings = unique(ticks.map((one) => form.text(`heading-${number}-${one.split('-')[2]}`)))
+/** Reads the fields of a paper's first question. Ticks in several columns give no column, which is a mistake. */
+export function paperHeadFrom({ form, nameOf, text, isYes, row }: FieldReader): PaperHead {
+  const name = text('paper')
+  const ticks = form.names.filter((one) => one.startsWith(`${nameOf('ward')}-`) && form.text(one))
+  const headings = unique(ticks.map((one) => row(Number(one.split('-')[2])).text('heading')))
   const audience =
     ticks.length > 0
       ? { column: headings.length === 1 ? headings[0]! : '', values: ticks.map(form.text) }
-      : { column: form.text(`column-${number}`), values: linesOf(form.text(`values-${number}`)) }
-  return { ...(name === '' && NEW_HEAD), name, ...(form.isYes(`chosen-${number}`) ? CHOOSERS : audience) }
+      : { column: text('column'), values: linesOf(text('values')) }
+  return { ...(name === '' && NEW_HEAD), name, ...(isYes('chosen') ? CHOOSERS : audience) }
 }

@@ -23,7 +23,7 @@ export function audienceHtml(texts: Texts, series: PaperSeries, paper: number): 
   if (choicesIn(series).includes(paper)) return texts.papers.chosen
   // A value can have a comma.
   const values = audience.values.map((value, i) => [i > 0 ? ' | ' : '', userText(value)])
-  return html`${userText(audience.column)} = ${values}`
+  return [userText(audience.column), ' = ', values]
 }
 
 /** Shows how many voters of a list get each paper, and what is wrong or doubtful about that. */

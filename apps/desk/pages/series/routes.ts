@@ -28,11 +28,11 @@ const OF_ALL: readonly string[] = [
 /** Returns the answer that replaces the page `path`, if that page is not meant for this series or paper. */
 export function detourOf(election: DeskElection, path: string): PageResponse | undefined {
   const { uuid, papers, group, holderId, slowest } = election
-  if (papers !== undefined || !OF_ALL.includes(path) || slowest === undefined) return undefined
+  if (papers || !OF_ALL.includes(path) || !slowest) return undefined
 
   const { codesId, roll, corrects } = slowest
   if (codesId !== uuid && codesId === group?.id) return goToPage(path, codesId)
   // A copy without a roll has no place yet, and its voters are prepared under its own id.
-  const hasLostPlace = holderId !== uuid && (roll !== undefined || corrects === undefined)
+  const hasLostPlace = holderId !== uuid && (roll || !corrects)
   return hasLostPlace ? goToPage(path, holderId) : undefined
 }

@@ -34,28 +34,30 @@ import {
 const DAY_MS = 86_400_000
 
 export function trialElection(draft: DraftContent, now: number, texts: Texts): TrialElection {
-  const { uuid, name, description, questions, opensAt, closesAt, timeZone } = draft
+  const { uuid, name, description, questions, opensAt, closesAt, telephone } = draft
   const [group] = groupNames(draft)
   const title = name || texts.elections.unnamed
-  const timeOf = (text: string): number => {
-    const time = valueIn(readTime(text, now, timeZone))
-    // Replace a missing date with midnight a week from now. Without rounding to midnight, the date would
-    // differ on each request, and the preview would treat the draft as changed.
-    return time ?? (Math.floor(now / DAY_MS) + 7) * DAY_MS
-  }
+  // A missing date is midnight a week from now. Without rounding, the date would differ on each request, and the
+  // preview would treat the draft as changed.
+  const timeOf = (text: string): number => timeIn(draft, text, now) || (Math.floor(now / DAY_MS) + 7) * DAY_MS
 
   const read = questions.map((question, i) => readUnfinished(question, i, texts))
   const asked = read.flatMap((ruled) => ruled.questions)
   // The trial can show check numbers only for questions that can have them.
   const hasDigits = isYes(draft.returnCodes) && returnLinesError(asked) === undefined
 
+  // The quorum is left out while it is wrong.
+  const placeholder = { question: '?', answers: ['?'], blank: false, min: 1, max: 1 }
+  const { rules } = finishedQuestions({ ...draft, questions: [placeholder] })
+  const ofQuestions = read.flatMap((ruled) => ruled.rules?.questions ?? ruled.questions.map(() => ({ kind: 'none' }) as const))
+
   return {
     uuid,
     description,
-    ...(draft.telephone && { telephone: draft.telephone }),
+    ...(telephone && { telephone }),
     name: group === undefined ? title : `${title}: ${group}`,
     questions: asked.map(trialQuestion),
-    ...trialRules(draft, read),
+    ...((rules || read.some((ruled) => ruled.rules)) && { rules: { ...rules, questions: ofQuestions } }),
     opensAt: timeOf(opensAt),
     closesAt: timeOf(closesAt),
     ...(draft.oneBallot === true && { provisions: { oneBallot: true } }),
@@ -69,7 +71,9 @@ function readUnfinished(written: DraftQuestion, i: number, { draft: t }: Texts):
   const question = written.question || t.questionOf({ number: i + 1 })
   const named = (answers: readonly DraftAnswer[], list = ''): readonly DraftAnswer[] => {
     const names = namesOf(answers).map((name, k) => name || t.answer({ number: `${list}${k + 1}` }))
-    return numberRepeats(names).map((name, k) => {
+    return names.map((typed, k) => {
+      // Two answers may be equal while the clerk types.
+      const name = names.indexOf(typed) < k ? `${typed} ${k + 1}` : typed
       const { candidates } = profileOf(answers[k]!)
       return candidates ? { name, candidates: named(candidates, `${k + 1}.`) } : name
     })
@@ -92,26 +96,10 @@ function readUnfinished(written: DraftQuestion, i: number, { draft: t }: Texts):
     : finishedQuestions({ questions: [splitRule(filled).question as DraftQuestion] })
 }
 
-/** Joins the rules of the questions with the draft's quorum, which is left out while it is wrong. */
-function trialRules(draft: DraftContent, read: readonly RuledQuestions[]): Pick<TrialElection, 'rules'> {
-  const placeholder = { question: '?', answers: ['?'], blank: false, min: 1, max: 1 }
-  const { rules } = finishedQuestions({ ...draft, questions: [placeholder] })
-  if (rules === undefined && read.every((ruled) => ruled.rules === undefined)) return {}
-
-  const questions = read.flatMap(
-    (ruled) => ruled.rules?.questions ?? ruled.questions.map(() => ({ kind: 'none' }) as const),
-  )
-  return { rules: { ...rules, questions } }
-}
 
 /** Returns a question as voters will see it, with its counting method if it has one. */
 export function trialQuestion(question: AnyQuestion): TrialQuestion {
   const shown = toApiQuestion(question)
-  const method = methodOf(shown)
-  return method === undefined ? shown : { ...shown, method }
+  return { ...shown, ...present({ method: methodOf(shown) }) }
 }
 
-/** Appends a number to repeated answers, because two answers may be equal while the clerk types. */
-function numberRepeats(answers: readonly string[]): readonly string[] {
-  return answers.map((answer, k) => (answers.indexOf(answer) < k ? `${answer} ${k + 1}` : answer))
-}

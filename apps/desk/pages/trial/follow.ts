@@ -24,7 +24,7 @@ export function followForm(form: HTMLFormElement): void {
       )
       const fields = [...head, form.elements.namedItem(`question-${i + 1}`) as HTMLTextAreaElement]
       const words = fields.map(({ value }) => value).filter(Boolean)
-      fold.querySelector('.excerpt')!.textContent = [...new Set(words)].join(' · ')
+      fold.querySelector('.excerpt')!.textContent = unique(words).join(' · ')
     })
 
   const frame = document.querySelector<HTMLIFrameElement>('iframe[data-previews]')

@@ -33,67 +33,44 @@ import { VOTERS_PAGE } from './voters-page.ts'
 
 export const trialLetterPage: DeskPage = electionPage({
   path: 'trial-letter',
-  show: async (request, election) => {
-    const { folder, progress } = election
+  show: async (request, { folder, progress }) => {
     const draft = await folder.draft.read()
-    const texts = await votersTexts(request, progress.letters)
-    const tag = votersLanguage(request, progress.letters)
-    const content = await composeLetter(
-      request,
-      tag,
-      progress,
-      trialElection(draft, request.now, texts),
-      draft,
-    )
+    const { letters, letterTexts } = progress
+    const texts = await votersTexts(request, letters)
+    const { uuid, name, questions, opensAt, closesAt, provisions } = trialElection(draft, request.now, texts)
+    const tag = votersLanguage(request, letters)
+    const language = readLanguage(tag, provisions)
+    const contact = letters?.contact || (await contactOf(request.folder, draft))
 
-    const voter = { name: phrasesIn(tag).trialVoter, credential: TRIAL_CODE }
-    const organiser = await loadOrganiser(ORGANISER.safeParse(draft.organiser).data, folder.path)
-    const headed = {
-      ...content,
+    // The made-up voter has no columns, so a text that prints one gives way to the usual text.
+    const custom = valueIn(readTemplate(letterTexts?.[`${tag} page`] ?? ''))
+    const text = custom ?? orFail(readTemplate(requireDefaultTemplate(language, 'page')))
+    const template = addPaperLine(text, tag, paperLocationOf(draft))
+
+    const { timeZone } = draft
+    const writeTime = createTimeWriter(language, timeZone)
+    const { trial, trialVoter } = phrasesIn(tag)
+    const content: LetterContent = {
+      language,
+      uuid,
+      election: name,
+      description: shortenDescription(draft.description),
+      papers: draft.paperHeads?.flatMap((head) => head.name || []) ?? [],
+      where: '',
+      template: contact ? template : dropLinesOf(template, 'contact'),
+      opens: writeTime(opensAt),
+      closes: writeTime(announcedEnd(closesAt, timeZone)),
+      pages: readPages([request.address + VOTERS_PAGE]),
+      ...(contact && { contact }),
+      ...(provisions?.returnCodes && { back: { papers: [{ name, questions: questions as readonly Question[] }] } }),
+      trial,
       head: {
-        ...organiser,
-        sender: progress.letters?.sender || undefined,
-        date: letterDate(content.language, draft.timeZone),
+        ...(await loadOrganiser(ORGANISER.safeParse(draft.organiser).data, folder.path)),
+        sender: letters?.sender || undefined,
+        date: letterDate(language, timeZone),
       },
     }
-    return printable([lettersHead(headed, 1), drawLetter(headed, voter), LETTERS_END].join(''), 'self')
+    const letter = drawLetter(content, { name: trialVoter, credential: TRIAL_CODE })
+    return printable([lettersHead(content, 1), letter, LETTERS_END].join(''), 'self')
   },
 })
-
-async function composeLetter(
-  { folder, address }: DeskPageRequest,
-  tag: string,
-  { letters, letterTexts }: ElectionProgress,
-  { uuid, name, questions, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
-  draft: DraftContent,
-): Promise<LetterContent> {
-  const language = readLanguage(tag, provisions)
-  const contact = letters?.contact || (await contactOf(folder, draft))
-
-  // The made-up voter has no columns, so a text that prints one gives way to the usual text.
-  const custom = readTemplate(letterTexts?.[`${tag} page`] ?? '')
-  const template = addPaperLine(
-    custom.ok ? custom.value : orFail(readTemplate(requireDefaultTemplate(language, 'page'))),
-    tag,
-    paperLocationOf(draft),
-  )
-
-  const writeTime = createTimeWriter(language, draft.timeZone)
-  return {
-    language,
-    uuid,
-    election: name,
-    description: shortenDescription(draft.description),
-    papers: draft.paperHeads?.flatMap((head) => head.name || []) ?? [],
-    where: '',
-    template: contact === '' ? dropLinesOf(template, 'contact') : template,
-    opens: writeTime(opensAt),
-    closes: writeTime(announcedEnd(closesAt, draft.timeZone)),
-    pages: readPages([`${address}${VOTERS_PAGE}`]),
-    ...(contact !== '' && { contact }),
-    ...(provisions?.returnCodes && {
-      back: { papers: [{ name, questions: questions as readonly Question[] }] },
-    }),
-    trial: phrasesIn(tag).trial,
-  }
-}

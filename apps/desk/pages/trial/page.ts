@@ -24,19 +24,18 @@ export const trialPage: DeskPage = electionPage({
     const { texts, now, address } = request
     const t = texts.trial
     const { uuid, folder, slowest, poll } = election
-    const tasks = linkTo('election', uuid)
-    if (slowest !== undefined || poll !== undefined) return { goTo: tasks }
+    if (slowest ?? poll) return goToPage('election', uuid)
 
-    const change = linkTo('draft', uuid)
+    
     const draft = await folder.draft.read()
-    if (draftProblems(draft, now).length > 0) return { goTo: `${change}&check=yes` }
+    if (draftProblems(draft, now).length > 0) return goToPage('draft', uuid, { check: 'yes' })
 
     const tag = votersLanguage(request, election.progress.letters)
     const letter = linkTo('trial-letter', uuid, { language: tag })
-    const voting = letterLink(`${address}${VOTERS_PAGE}`, uuid, TRIAL_CODE)
+    const voting = letterLink(address + VOTERS_PAGE, uuid, TRIAL_CODE)
     const beginning =
       accessOf(draft) === 'letters'
-        ? stack([
+        ? [
             lead(t.story),
             paragraph(t.storyOfOthers),
             actions(
@@ -50,24 +49,22 @@ export const trialPage: DeskPage = electionPage({
             ),
             html`<iframe id="letter" class="letter" title="${t.letter}" src="${letter}"></iframe>`,
             remark(t.letterStory),
-          ])
-        : stack([
+          ] : [
             lead(t.storyOfKeys),
             paragraph(t.storyOfOthers),
-            actions(linkButton(voting, t.voteWithKey, 'primary', NEW_TAB)),
-          ])
+            actions(linkButton(voting, t.voteWithKey, 'primary', NEW_TAB)), ]
 
     return {
       title: texts.elections.tasks.trial,
       body: [
         beginning,
         heading(t.after),
-        electionForm('trial', uuid, actions(button(t.done), linkButton(change, t.change, 'secondary'))),
+        electionForm('trial', uuid, actions(button(t.done), sideButton('draft', uuid, t.change))),
       ],
     }
   },
-  submit: async (_, election) => {
-    await markTried(election.folder, await election.folder.draft.read())
-    return goToPage('election', election.uuid)
+  submit: async (_, { folder, uuid }) => {
+    await markTried(folder, await folder.draft.read())
+    return goToPage('election', uuid)
   },
 })

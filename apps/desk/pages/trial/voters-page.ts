@@ -26,23 +26,14 @@ export const VOTERS_PAGE = 'vote/'
  * The content security policy. Like that of the real voters' page, it allows WebAssembly, which speeds up
  * encryption.
  */
-const POLICY = [
-  "default-src 'none'",
-  "script-src 'self' 'wasm-unsafe-eval'",
-  "style-src 'self'",
-  "img-src 'self'",
-  "connect-src 'self'",
-  "base-uri 'none'",
-  "form-action 'none'",
-  "frame-ancestors 'self'",
-  "require-trusted-types-for 'script'",
-  "trusted-types 'none'",
-].join('; ')
+const POLICY =
+  "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
+  "base-uri 'none'; form-action 'none'; frame-ancestors 'self'; require-trusted-types-for 'script'; trusted-types 'none'"
 
 export const votersTrialPage: DeskPage = {
   path: VOTERS_PAGE,
   show: async ({ texts }) =>
-    drawTrialPage(texts, html`<noscript>${paragraph(texts.trial.needsScript)}</noscript>`, 'voters.js'),
+    drawTrialPage(texts, tagged('noscript', paragraph(texts.trial.needsScript)), 'voters.js'),
 }
 
 /** A placeholder for the results page. The voters' page links to it, but a trial has no results. */
@@ -50,9 +41,8 @@ export const trialResultsPage: DeskPage = {
   path: `${VOTERS_PAGE}results.html`,
   show: async ({ texts, query: { election } }) => {
     const { noResults, noResultsStory } = texts.trial
-    const back = linkTo('./', election === undefined ? {} : { election })
-    const content = [paragraph(noResultsStory), buttonParagraph(back, texts.back)]
-    return drawTrialPage(texts, html`<main><h1>${noResults}</h1>${content}</main>`)
+    const back = buttonParagraph(linkTo('./', election), texts.back)
+    return drawTrialPage(texts, tagged('main', [tagged('h1', noResults), paragraph(noResultsStory), back]))
   },
 }
 
@@ -73,12 +63,12 @@ export const trialDraftsPage: DeskPage = {
   show: async (request) => {
     const { folder, query } = request
     const uuids = query.election === undefined ? await electionsIn(folder) : [query.election]
-    const drafts = await mapAsync(uuids, (uuid) => readDraft(request, uuid))
+    const elections = await flatMapAsync(uuids, (uuid) => readDraft(request, uuid))
     const { contact } = await folder.settings.read()
     const file: TrialFile = {
-      elections: drafts.flat(),
+      elections,
       code: TRIAL_CODE,
-      ...(contact !== '' && { office: { name: contact } }),
+      ...(contact && { office: { name: contact } }),
     }
     return { content: JSON.stringify(file), type: 'application/json' }
   },
@@ -91,8 +81,7 @@ async function readDraft(
   const election = new ElectionFolder(folder, uuid)
   // Published drafts have no trial run. Neither do the groups of a poll, because their folders are only
   // created when the poll is published.
-  if (isGroupFolder(election) || !election.hasDraft) return []
-  if ((await election.progress.read()).isPublishing) return []
+  if (isGroupFolder(election) || !election.hasDraft || (await election.progress.read()).isPublishing) return []
 
   const draft = await election.draft.read()
   const trial = trialElection(draft, now, texts)

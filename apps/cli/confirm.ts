@@ -42,14 +42,24 @@ export async function runAct<P extends ActPlan, Outcome, Json extends object>(
   const view = wordView(act.view(plan, viewer), viewer, ENGLISH_VIEWS)
   const lines = [...input, ...viewLines(view), ...view.ways.map((way) => withRemedy('', way)).filter(Boolean)]
   if (isUnasked) context.show(context.preview(lines.join('\n')))
-  else if (context.isJson && !isRoutine) context.show(lines.join('\n'))
+  else {
+    if (context.isJson && !isRoutine) context.show(lines.join('\n'))
+    assert(plan.acts === undefined, 'a plan is shown with its consequences')
+    requireSignable(plan)
+  }
+  const shownHash = hashOfPlan(plan)
+  warnOfProblems(context, plan)
 
-  if (isUnasked) warnOfProblems(context, plan)
-  const approved = isUnasked
-    ? approve(plan, hashOfPlan(plan))
-    : await confirmPlan(context, plan, lines, `${view.action}?`, isRoutine)
+  const accepted = plan.disclosure?.reason
+  const text = joinLines(...lines, !!accepted && `Your signature publishes: "${oneLine(accepted)}"`)
+  const question = `${view.action}?`
+  // Without a terminal, only a routine act does without `--yes`. The text of any other has instructions, so it is always shown.
+  const isWanted =
+    isUnasked ||
+    (await (isRoutine ? context.confirms([context.preview(text)], question) : context.agrees(text, question)))
+  if (!isWanted) throw new OfficeError('not-confirmed', `nothing was signed.${yesAdvice(context, 'To sign')}`)
 
-  const outcome = await act.sign(approved, session)
+  const outcome = await act.sign(approve(plan, shownHash), session)
   const report = act.report?.(outcome, plan, viewer)
   return { outcome, json: (report && printReport(report, context)) as Json }
 }
@@ -69,32 +79,6 @@ export function warnOfProblems(
 ): void {
   for (const problem of [...problems, ...warnings])
     prompter.warn(problemLine(problem).replace('.; ', '; '), problem.message, problem.remedy)
-}
-
-/**
- * Prints the plan's problems and `lines`, and asks. Fails if the user declines. Without a terminal, only a
- * routine act does without `--yes`.
- */
-async function confirmPlan<P extends ActPlan>(
-  prompter: CommandContext,
-  plan: P,
-  lines: readonly string[],
-  question: string,
-  isRoutine?: boolean,
-): Promise<ApprovedPlan<P>> {
-  assert(plan.acts === undefined, 'a plan is shown with its consequences')
-  requireSignable(plan)
-  const shownHash = hashOfPlan(plan)
-  warnOfProblems(prompter, plan)
-
-  const accepted = plan.disclosure?.reason
-  const text = joinLines(...lines, !!accepted && `Your signature publishes: "${oneLine(accepted)}"`)
-  // The text of an act that needs `--yes` has instructions, so it is always shown.
-  const isWanted = await (isRoutine
-    ? prompter.confirms([prompter.preview(text)], question)
-    : prompter.agrees(text, question))
-  if (isWanted) return approve(plan, shownHash)
-  throw new OfficeError('not-confirmed', `nothing was signed.${yesAdvice(prompter, 'To sign')}`)
 }
 
 /** Approves a plan that was made again after the question. Fails if it differs from the approved one. */

@@ -150,7 +150,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'choose-question': ({ numbers }) => `give --question ${(numbers as number[]).join(' or ')}`,
   'write-report': 'psephos records --html writes its report',
   'await-declaration': ({ election }) =>
-    shell`For that, they run: psephos election declare ${election} --key REGISTRAR.key --home DIR`,
+    shell`For that, they run: psephos election declare ${election} ${SIGNER}`,
   'verify-board': 'To check that nothing else is missing, run psephos verify',
   'save-evidence': 'Save it with psephos export: it is evidence against more than a third of the validators',
   'mail-again': 'To repeat these e-mails, add --again. To correct an address, give --voter and --address',
@@ -252,11 +252,10 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'omit-register': 'Leave out --register and --missing',
   'omit-old-register': 'Leave out --old-register',
   'publish-roll': ({ id, file }) =>
-    shell`Publish it with psephos roll publish ${String(id)} ${file} --key REGISTRAR.key --home DIR`,
+    shell`Publish it with psephos roll publish ${String(id)} ${file} ${SIGNER}`,
   'make-own-codes':
     'Make the codes yourself with psephos credentials generate --draft FILE, and give the roll in their directory',
-  'send-return-key': ({ directory }) =>
-    shell`Send it first: psephos roll return-key ${directory} --key REGISTRAR.key --home DIR`,
+  'send-return-key': ({ directory }) => shell`Send it first: psephos roll return-key ${directory} ${SIGNER}`,
   'send-key-early':
     'The printer must run psephos roll return-key before the opening, or the election is abandoned',
   'show-meeting': 'To see how far the meeting is, use psephos meeting show',

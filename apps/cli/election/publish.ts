@@ -13,7 +13,7 @@ import { loadDraftFiles } from '../../office/importing/drafts/appearance/load.ts
 import { loadStructured } from '../../office/importing/tables/yaml-or-json.ts'
 import type { VoterFileOptions } from '../../office/importing/voters/voters-file.ts'
 import { fetchMember } from '../../office/network/queries/members.ts'
-import { type WeightReport, weightReport } from '../../office/register/codes/weight-report.ts'
+import { type WeightReport, weightReport, weightsOf } from '../../office/register/codes/weight-report.ts'
 import { requireAllotment } from '../../office/register/rolls/series/allot.ts'
 import { runAct, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
@@ -64,6 +64,6 @@ export async function publishFile(
         `translations: ${path}. Copy this file to translations/ in the home ` +
           'of each node that serves pages, and beside pages on other servers',
       )
-    return { plan, election, weights: list && weightReport(list.voters.map(({ weight }) => weight)) }
+    return { plan, election, weights: list && weightReport(weightsOf(list.voters)) }
   })
 }

@@ -3,6 +3,7 @@
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { objectFrom } from '../../../core/base/collections.ts'
+import { without } from '../../../core/base/lists.ts'
 import { fieldTime } from '../../office/base/format/local-time.ts'
 import { DEFAULT_TERMS } from '../../office/importing/drafts/default-terms.ts'
 import { readTime } from '../../office/importing/tables/times.ts'
@@ -26,10 +27,7 @@ export function timeIn({ timeZone }: DraftContent, text: string, now = 0): numbe
  * the old draft by then.
  */
 export function isSent({ progress, slowest, poll }: DeskElection, draft: DraftContent, now: number): boolean {
-  return (
-    (slowest ?? poll) !== undefined ||
-    (progress.isPublishing && timeIn(draft, draft.opensAt, now) > now)
-  )
+  return (slowest ?? poll) !== undefined || (progress.isPublishing && timeIn(draft, draft.opensAt, now) > now)
 }
 
 const LIMITS = ['latestClosing', 'earliestClosing'] as const
@@ -90,7 +88,10 @@ export async function deleteDraft(
   groups: readonly string[],
 ): Promise<void> {
   await changeUnsent(desk.path, ({ election }) => election === uuid)
-  const others = without((await readdir(path)).map((name) => join(path, name)), [draft.path])
+  const others = without(
+    (await readdir(path)).map((name) => join(path, name)),
+    [draft.path],
+  )
   // The draft goes last, so that the clerk still finds it if a list of voters cannot be deleted.
   await deletePrivate([...groups.map((id) => new ElectionFolder(desk, id).path), ...others, path])
 }

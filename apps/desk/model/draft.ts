@@ -3,14 +3,14 @@
  * desk's format has, and refuses options that would have no effect.
  */
 
-import { isVacancy } from '../../../client/governance/vacancy.ts'
 import { dependsOnEligible } from '../../../client/rules/lines.ts'
-import { countWhere, unique, without } from '../../../core/base/lists.ts'
+import { compact, countWhere, unique, without } from '../../../core/base/lists.ts'
 import type { AnyQuestion } from '../../../core/election/question-types.ts'
 import { CHOOSERS } from '../../../core/election/rules/choice.ts'
 import { MAX_LABEL_LENGTH, MAX_SERIES, MAX_STATEMENT_LENGTH } from '../../../core/election/rules/limits.ts'
 import { isPlainLine } from '../../../core/election/rules/provisions.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
+import { hasSecondRegistrar } from '../../office/acts/draft/warnings.ts'
 import type { Problem } from '../../office/base/diagnostics/problem.ts'
 import { CONTACT_LENGTH_MAX } from '../../office/base/limits.ts'
 import { DEFAULT_TERMS, hasCodes } from '../../office/importing/drafts/default-terms.ts'
@@ -26,7 +26,6 @@ import {
   answersOf,
   type DraftAnswer,
   type DraftContent,
-  type DraftQuestion,
   fieldsIn,
   finishedQuestions,
   groupNames,
@@ -46,17 +45,13 @@ export function draftProblems(draft: DraftContent, now: number, genesis?: Genesi
     // Spare codes are a remedy that check numbers need.
     const spares = draft.spares ?? (hasCodes(draft) && !draft.corrects ? DEFAULT_TERMS.spares : 0)
     const content = checkContent({ ...draft, spares, questions: draft.questions.map(withoutLook) }, now, root)
-    for (const [i, question] of draft.questions.entries()) {
-      const field = root.at('questions', i)
-      if (question.answers?.length === 1) field.note('answers-few', { number: i + 1 })
-      if (question.document) checkLabel(question.document.name, field.at('document'))
-      checkStatements(answersOf(question), field.at('lists' in question ? 'lists' : 'answers'))
-    }
+    checkQuestions(draft, root)
     if (outdatedTexts(draft).length > 0) root.at('translations').note('translation-outdated')
     if (draft.electorates) checkElectorates(groupNames(draft), root.at('electorates'))
     if (genesis) checkSigners(draft, genesis, root.at('electorates'))
     checkPapers(draft, root)
-    if (draft.closesAt && draft.latestClosing === draft.closesAt) root.at('latestClosing').note('latest-invalid')
+    if (draft.closesAt && draft.latestClosing === draft.closesAt)
+      root.at('latestClosing').note('latest-invalid')
     checkLength(draft.paperPlace, CONTACT_LENGTH_MAX, root.at('paperPlace'))
     // A corrected copy can stay as silent as its original.
     if ((paperSetting(draft) ?? draft.corrects) === undefined) root.at('paper').note('paper-missing')
@@ -70,7 +65,14 @@ export function draftProblems(draft: DraftContent, now: number, genesis?: Genesi
   return read.ok ? [] : read.error.problems
 }
 
-
+function checkQuestions({ questions }: DraftContent, root: DraftField): void {
+  for (const [i, question] of questions.entries()) {
+    const field = root.at('questions', i)
+    if (question.answers?.length === 1) field.note('answers-few', { number: i + 1 })
+    if (question.document) checkLabel(question.document.name, field.at('document'))
+    checkStatements(answersOf(question), field.at('lists' in question ? 'lists' : 'answers'))
+  }
+}
 
 /** Whether a draft has rules but no eligible voters, although its roll will only have those who log in. */
 export function lacksEligible(draft: DraftContent): boolean {
@@ -100,7 +102,7 @@ function checkStatements(answers: readonly DraftAnswer[], field: DraftField): vo
 
 /** Refuses a group that one registrar would run alone, although the network has a second. */
 function checkSigners(draft: DraftContent, genesis: Genesis, field: DraftField): void {
-  if (countWhere(genesis.registrars, (registrar) => !isVacancy(registrar)) < 2) return
+  if (!hasSecondRegistrar(genesis)) return
   for (const [i, name] of groupNames(draft).entries()) {
     const { registrars, registrarThreshold } = fieldsIn({ ...draft, ...fieldsIn(draft.electorates![i]) })
     if (Number(registrarThreshold) === 1 || listIn(registrars).length === 1)

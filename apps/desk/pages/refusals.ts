@@ -58,16 +58,15 @@ type Draw<Subject extends unknown[]> = (
   ...rest: [...Subject, FieldErrors, SubmittedForm]
 ) => PageResponse | Promise<PageResponse>
 
-// biome-ignore lint/suspicious/noExplicitAny: the overloads of `redrawing` state the types
-type Handler = (...args: any[]) => any
-
 /** Returns a handler that answers with `draw` if `submit` refuses the form. */
 export function redrawing(submit: Submit<[], PageResponse>, draw: Draw<[]>): Submit<[], PageResponse>
 export function redrawing<S = DeskElection, Answer = PageResponse>(
   submit: Submit<[S], Answer>,
   draw: Draw<[S]>,
 ): Submit<[S], Answer | PageResponse>
-export function redrawing(submit: Handler, draw: Handler): unknown {
+export function redrawing(...handlers: unknown[]): unknown {
+  type Handler = (...args: unknown[]) => Promise<unknown>
+  const [submit, draw] = handlers as [Handler, Handler]
   return (...args: unknown[]) =>
     submit(...args).catch((error: unknown) => {
       if (!(error instanceof RefusedForm)) throw error

@@ -3,15 +3,19 @@
  * the trial must be repeated.
  */
 
+import { without } from '../../../core/base/lists.ts'
 import type { DraftContent } from './draft.ts'
 import type { ElectionFolder } from './election.ts'
 import { electionFile, fileSchema, STRING_OR_EMPTY, versionOf } from './json-file.ts'
 
-const checksFile = electionFile('checks.json', fileSchema({
-  /** The hash of the draft's name, questions and rules at the last trial; empty if there was none. */
-  tried: STRING_OR_EMPTY,
-  proofreader: STRING_OR_EMPTY,
-}))
+const checksFile = electionFile(
+  'checks.json',
+  fileSchema({
+    /** The hash of the draft's name, questions and rules at the last trial; empty if there was none. */
+    tried: STRING_OR_EMPTY,
+    proofreader: STRING_OR_EMPTY,
+  }),
+)
 
 /** Returns the version of a draft's texts. Dates are left out, so they can change without a new trial. */
 function hashTexts({ name, description, questions, quorum }: DraftContent): string {

@@ -8,14 +8,7 @@ import { sha256Hex } from '../../../core/base/sha256.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/base/files/read-write.ts'
 import { PICTURE_FILE_BYTES_MAX } from '../../office/importing/drafts/appearance/limits.ts'
 import { type DraftFiles, loadDraftFiles } from '../../office/importing/drafts/appearance/load.ts'
-import {
-  answersOf,
-  type DraftAnswer,
-  type DraftContent,
-  type DraftOrganiser,
-  type DraftQuestion,
-  withAnswers,
-} from './draft.ts'
+import { answersOf, type DraftAnswer, type DraftContent, type DraftOrganiser, withAnswers } from './draft.ts'
 
 export const FILES = 'files'
 
@@ -54,16 +47,18 @@ export async function carryOrganiser(
 
 /** Copies all files of a draft, and returns the draft with their new paths. */
 export async function carryFiles(draft: DraftContent, route: Route): Promise<DraftContent> {
-  const questions = await mapAsync(draft.questions, async (question) => {
+  const questions = await Array.fromAsync(draft.questions, async (question) => {
     const { document } = question
     const copy = withAnswers(question, await carryPictures(answersOf(question), route))
-    return document ? { ...copy, document: { ...document, file: await carryFile(document.file, route) } } : copy
+    return document
+      ? { ...copy, document: { ...document, file: await carryFile(document.file, route) } }
+      : copy
   })
   return { ...draft, questions, organiser: await carryOrganiser(draft.organiser, route) }
 }
 
 function carryPictures(answers: readonly DraftAnswer[], route: Route): Promise<readonly DraftAnswer[]> {
-  return mapAsync(answers, async (answer) => {
+  return Array.fromAsync(answers, async (answer) => {
     if (typeof answer === 'string') return answer
     const picture = answer.picture && (await carryFile(answer.picture, route))
     const candidates = answer.candidates && (await carryPictures(answer.candidates, route))

@@ -6,6 +6,7 @@
 import { parse } from 'node:path'
 import * as z from 'zod'
 import { indexesWhere } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
 import { APPORTIONMENTS } from '../../../core/election/rules/keywords.ts'
 import type { Question } from '../../../core/election/types.ts'
 import { machineTimeZone } from '../../office/base/format/local-time.ts'
@@ -22,7 +23,6 @@ import {
 } from '../../office/importing/drafts/schema.ts'
 import { wholeIn } from '../../office/importing/drafts/shares.ts'
 import { DESCRIBED } from '../../office/importing/drafts/translations.ts'
-import { present } from '../../../core/base/present.ts'
 import { BOOLEAN_OR_FALSE, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
 
 /** A question in which voters rank or grade the answers. */
@@ -239,7 +239,13 @@ const DRAFT = z.object({
 export type DraftContent = Readonly<z.infer<typeof DRAFT>> & TypedFields
 export const draftContent: z.ZodType<DraftContent> = DRAFT.loose()
 
-export const NO_DRAFT: Omit<DraftContent, 'uuid' | 'timeZone'> = { name: '', description: '', questions: [], opensAt: '', closesAt: '' }
+export const NO_DRAFT: Omit<DraftContent, 'uuid' | 'timeZone'> = {
+  name: '',
+  description: '',
+  questions: [],
+  opensAt: '',
+  closesAt: '',
+}
 
 /** The kinds of question that the clerk can choose. */
 export const TEMPLATES = ['yes-no', 'one', 'several', 'ranking', 'grades', 'budget', 'parties'] as const
@@ -336,7 +342,6 @@ export function beginsPaper({ name, column, values, isUnnamed }: PaperHead, inde
 export function paperStarts({ paperHeads = [NO_HEAD] }: Pick<DraftContent, 'paperHeads'>): readonly number[] {
   return indexesWhere(paperHeads, beginsPaper)
 }
-
 
 /** Returns the draft as `psephos election draft` reads it. */
 export function papersFile({ uuid, questions, paperHeads = [], ...common }: DraftContent): object {

@@ -24,7 +24,7 @@ import {
   OPTIONAL_STRING,
   STRINGS_BY_NAME,
 } from './json-file.ts'
-import { ifExists } from './small-files.ts'
+import { ifExists, listDeskFolder } from './small-files.ts'
 
 /** A list of voters in the election's folder, with the options for reading it. */
 export interface StoredList {
@@ -170,7 +170,6 @@ export class ElectionFolder {
     return ifExists(join(this.credentials, 'roll.json'))
   }
 }
-
 
 function realName(path: string): string {
   try {

@@ -62,7 +62,8 @@ function createFinder(id: FileGroupId, findMore?: FileGroup['find']): FileGroup[
     ...((await findMore?.(folder)) ?? []),
     ...pathsIn(folder, (name) => groupOfFile(name) === id),
   ]
-  return (folder) => flatMapAsync([...pathsIn(folder, (name) => groupOfFile(name) === 'aside'), folder], findIn)
+  return (folder) =>
+    flatMapAsync([...pathsIn(folder, (name) => groupOfFile(name) === 'aside'), folder], findIn)
 }
 
 function pathsIn(folder: string, fits: (name: string) => boolean): readonly string[] {
@@ -73,7 +74,9 @@ function pathsIn(folder: string, fits: (name: string) => boolean): readonly stri
 
 /** Removes the mappings of the lists from the progress file. Their headings can be a voter's line. */
 async function forgetMappings({ progress }: ElectionFolder): Promise<void> {
-  await progress.change((stored) => JSON.parse(JSON.stringify(stored, (key, value) => (key === 'options' ? {} : value))))
+  await progress.change((stored) =>
+    JSON.parse(JSON.stringify(stored, (key, value) => (key === 'options' ? {} : value))),
+  )
 }
 
 /** Finds the temporary files of a desk that was killed. They can contain names. */

@@ -15,8 +15,6 @@ export type FileGroupId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | '
 /** `kept` files hold no voter's data. The directories that are `mixed` or `aside` have files of several groups. */
 type FileClass = FileGroupId | 'kept' | 'mixed' | 'aside'
 
-
-
 /** The files that lie among codes and registers, but name no voter. */
 const PLAIN_COMPANIONS: readonly string[] = [
   '*roll.json',

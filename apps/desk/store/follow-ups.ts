@@ -2,9 +2,8 @@
 
 import type * as z from 'zod'
 import { ElectionFolder } from './election.ts'
-import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { fileSchema, JsonFile, STRINGS_OR_NONE } from './json-file.ts'
+import { electionFile, fileSchema, type JsonFile, STRINGS_OR_NONE } from './json-file.ts'
 
 const FOLLOW_UPS = fileSchema({ done: STRINGS_OR_NONE })
 

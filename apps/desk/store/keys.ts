@@ -7,11 +7,12 @@ import { join, parse } from 'node:path'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { equalBytes, fromHex } from '../../../core/base/bytes.ts'
 import { flatMapAsync } from '../../../core/base/lists.ts'
+import { hasErrorCode } from '../../../core/base/unknown.ts'
 import { sha256Hex } from '../../../core/crypto/hash.ts'
-import { decodeCard, type OfficeCard } from '../../../node/home/card.ts'
+import { decodeCard } from '../../../node/home/card.ts'
 import { MAX_CARD_BYTES } from '../../../node/home/limits.ts'
 import { loadKey } from '../../../node/keys/files/key-files.ts'
-import { type KeyProtection, normalisePassphrase } from '../../../node/keys/files/keystore.ts'
+import { normalisePassphrase } from '../../../node/keys/files/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
 import { createDirectoryAtomically } from '../../../node/system/files/durable-folders.ts'
 import { ofFile } from '../../office/base/error.ts'
@@ -78,7 +79,6 @@ export async function loadHolder(path: string, office: DeskOffice): Promise<Stor
   return { office, name, publicKey: fromHex(publicKey)!, path }
 }
 
-
 /**
  * Stores the key that the clerk imports, or else a new one, encrypted with the passphrase. Fails if the office has one
  * already. The key file and its public card come in a new directory, so that either both exist or neither.
@@ -90,13 +90,15 @@ export async function storeKey(
   key?: Uint8Array,
 ): Promise<void> {
   const { dir, base } = parse(keyPath(folder, holder.office))
-  await createDirectoryAtomically(dir, 'file-exists', (draft): Promise<unknown> =>
-    key
-      ? saveOfficeKey(join(draft, base), key, holder, { passphrase })
-      : createOfficeKey(join(draft, base), holder, { passphrase }),
+  await createDirectoryAtomically(
+    dir,
+    'file-exists',
+    (draft): Promise<unknown> =>
+      key
+        ? saveOfficeKey(join(draft, base), key, holder, { passphrase })
+        : createOfficeKey(join(draft, base), holder, { passphrase }),
   )
 }
-
 
 /** Decrypts the key of an office. Returns undefined if the passphrase is wrong. */
 export function openKey(
@@ -119,7 +121,6 @@ export async function unlockKey(
     throw error
   }
 }
-
 
 /** Records that the clerk has a copy of this office's key. */
 export async function noteKeyBackup(folder: DeskFolder, office: DeskOffice): Promise<void> {
@@ -151,7 +152,10 @@ export function hasPublicKey(
 
 /** Whether the validators have taken an office from this key. It then signs nothing. */
 export function isRemoved(offices: CertifiedGenesis, office: DeskOffice, publicKey: Uint8Array): boolean {
-  return offices.everyone(office).some(hasPublicKey(publicKey)) && nameInNetwork(offices, office, publicKey) === undefined
+  return (
+    offices.everyone(office).some(hasPublicKey(publicKey)) &&
+    nameInNetwork(offices, office, publicKey) === undefined
+  )
 }
 
 /** Returns the public key with which this desk holds an office, if it does. */

@@ -90,7 +90,6 @@ export interface MailsSent {
 
 const rollCache = createReadCache<readonly string[]>()
 
-
 /** Summarises the sent e-mails for the list of tasks. */
 export async function summariseMails(folder: ElectionFolder): Promise<MailsSent> {
   const record = await mailLogOf(folder).read()
@@ -103,8 +102,7 @@ export async function summariseMails(folder: ElectionFolder): Promise<MailsSent>
     ))
 
   return {
-    hasReplacedLetters:
-      !!voters && voters.every((voter) => record.stateOf('codes', voter).what === 'handed'),
+    hasReplacedLetters: !!voters && voters.every((voter) => record.stateOf('codes', voter).what === 'handed'),
     isAnnounced: record.isDone('notice') || record.isDone('codes'),
     isReminded: record.isDone('reminder') || record.isDone('absent'),
     isCastTold: record.isDone('cast') && record.unreached === 0,

@@ -14,7 +14,7 @@ import { listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { type DeskOffice, heldKey, keyPath, loadHolder, OFFICES, type StoredKey } from './keys.ts'
 import { putFilesAside } from './old-files.ts'
-import { writeOnce } from './small-files.ts'
+import { listDeskFolder, writeOnce } from './small-files.ts'
 
 const OLD = 'keys/old'
 /** The path of an old key or of its card, in the desk's folder and in a backup. */

@@ -12,6 +12,7 @@ import type { CertifiedGenesis } from '../../../client/types.ts'
 import type { ChartLimit } from '../../../client/verdict/chart.ts'
 import type { VerdictLocale } from '../../../client/verdict/texts.ts'
 import { equalBytes } from '../../../core/base/bytes.ts'
+import { mapValues } from '../../../core/base/collections.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { companionOf, type WithCompanion } from '../../../core/ledger/record/companion.ts'
 import type { Texts } from '../../locales/compiled/office.ts'
@@ -145,11 +146,9 @@ export function wordView(view: View, viewer: Viewer, locale: ViewLocale): Worded
   const subject = (view.subject ?? []).map((one) => (typeof one === 'string' ? one : toRecord(one)))
   const [first] = subject
   const named = subject.map((one) => (typeof one === 'string' ? `"${one}"` : electionName(one))).join(', ')
+  const texts = { title, action, button, headline: joinTexts([action, named], ': ') }
   return {
-    title: wordText(title, locale),
-    action: wordText(action, locale),
-    button: wordText(button, locale),
-    headline: wordText(joinTexts([action, named], ': '), locale),
+    ...(mapValues(texts, (text) => wordText(text, locale)) as Record<keyof typeof texts, string>),
     subject: subject.map((one) => (typeof one === 'string' ? one : one.draft.name)),
     parts: wordParts(view.parts, locale),
     details: wordParts(view.details, locale),

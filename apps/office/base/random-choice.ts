@@ -33,8 +33,8 @@ function drawAnswers({ answers, blank, min, max }: Question, random: Random): re
   const chosen = votesBlank
     ? new Set<number>()
     : drawSubset(answers.length, min + drawBelow(max - min + 1, random), random)
-  const row = answers.map((_, i) => (chosen.has(i) ? 1 : 0))
-  return blank ? [votesBlank ? 1 : 0, ...row] : row
+  const row = answers.map((_, i) => Number(chosen.has(i)))
+  return blank ? [Number(votesBlank), ...row] : row
 }
 
 /** Picks one list, and some of its candidates. */
@@ -43,7 +43,7 @@ function drawList({ answers }: ListsQuestion, random: Random): readonly number[]
   return answers.flatMap(([, ...candidates], i) => {
     if (i !== chosen) return [0, ...candidates.map(() => 0)]
     const some = drawSubset(candidates.length, 1 + drawBelow(candidates.length, random), random)
-    return [1, ...candidates.map((_, k) => (some.has(k) ? 1 : 0))]
+    return [1, ...candidates.map((_, k) => Number(some.has(k)))]
   })
 }
 
@@ -51,15 +51,12 @@ function drawList({ answers }: ListsQuestion, random: Random): readonly number[]
 function drawNumbers(question: NumbersQuestion, random: Random): readonly number[] {
   const { answers } = question
   const { method, settings, isBlankAllowed } = statedMethod(question) ?? {}
-  if (settings?.grades !== undefined) {
-    const { grades } = settings
-    return answers.map(() => 1 + drawBelow(grades, random))
-  }
+  const { grades, most = 1 } = settings ?? {}
+  if (grades) return answers.map(() => 1 + drawBelow(grades, random))
 
   if (method === 'score' || method === 'approval') {
-    const most = settings?.most ?? 1
     const points = answers.map(() => drawBelow(most + 1, random))
-    return isBlankAllowed || points.some((point) => point > 0) ? points : drawNumbers(question, random)
+    return isBlankAllowed || points.some(Boolean) ? points : drawNumbers(question, random)
   }
 
   const ranked = [...drawSubset(answers.length, 1 + drawBelow(answers.length, random), random)]

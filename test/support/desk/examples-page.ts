@@ -25,6 +25,8 @@ export async function examplesPage(language: string, text: string): Promise<stri
   // The type demands an example for each new component.
   const examples: Readonly<Record<Name, Html | undefined>> = {
     stack: stack([paragraph(text), false, undefined]),
+    tagged: c.tagged('p', text),
+    tableOf: c.tableOf(c.tagged('th', text, { scope: 'col' }), [c.tagged('td', text)]),
     heading: c.heading(text),
     subheading: c.subheading(text),
     paragraph: paragraph(text),

@@ -14,8 +14,8 @@ import {
   readCredentials,
 } from '../../../office/register/codes/credentials-file.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
-import { ElectionFolder } from '../../store/election.ts'
-import type { Desk } from '../desk.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { type Desk, folderOf } from '../desk.ts'
 import { NEIGHBOURS_MAX } from './limits.ts'
 
 /** Returns the voters with their codes; none if the codes are not made yet, or deleted. */
@@ -31,7 +31,9 @@ export async function hasClerkVoted(desk: Desk, member: Member): Promise<boolean
   if (!clerk) return false
 
   const client = await desk.network!.client()
-  const standing = await asResult(client.voter(uuid, publicCredential(credentialSecret(uuid, clerk.credential))))
+  const standing = await asResult(
+    client.voter(uuid, publicCredential(credentialSecret(uuid, clerk.credential))),
+  )
   return standing.ok && standing.value.isOnRoll && standing.value.tracker !== undefined
 }
 

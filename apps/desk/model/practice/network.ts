@@ -94,7 +94,10 @@ export async function startPracticeNode(folder: DeskFolder): Promise<PracticeNod
     const page = node.pagesUrl
     if (page === before) return node
     for (const { progress } of await listFolders(folder))
-      await progress.change((stored) => ({ ...stored, letters: stored.letters && { ...stored.letters, page } }))
+      await progress.change((stored) => ({
+        ...stored,
+        letters: stored.letters && { ...stored.letters, page },
+      }))
     await folder.settings.set({ peers: [page], page: [page] })
     return node
   } catch (error) {
@@ -102,4 +105,3 @@ export async function startPracticeNode(folder: DeskFolder): Promise<PracticeNod
     throw error
   }
 }
-

@@ -21,9 +21,9 @@ import { electionJson } from '../../../office/documents/text/election-text.ts'
 import { fetchMember } from '../../../office/network/queries/members.ts'
 import type { SigningSession } from '../../../office/network/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
-import { ElectionFolder, type StoredList } from '../../store/election.ts'
+import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import type { DeskOffice } from '../../store/keys.ts'
-import { beginSigning, type Desk } from '../desk.ts'
+import { beginSigning, type Desk, folderOf } from '../desk.ts'
 import { planContext } from '../draft-context.ts'
 import { loadElection } from '../load-election.ts'
 import { publishCodes } from '../voters/codes.ts'
@@ -87,7 +87,6 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
   throw new Refusal('timeout', say.practiceRun.busy)
 }
 
-
 /** The sample is no draft for the desk's editor, which does not know times such as `+10s`. */
 async function publishSample(
   desk: DeskWithTexts,
@@ -110,7 +109,6 @@ async function publishSample(
     signPublication(approve(plan, hashOfPlan(plan)), session),
   )
 }
-
 
 /** Closes a practice election. Resolves when it has a result, or when its count waits for the clerk. */
 export function closeAndCount(desk: DeskWithTexts, uuid: string, reporter: Reporter): Promise<void> {

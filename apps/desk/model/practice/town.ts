@@ -1,6 +1,7 @@
 /** The invented town of the sample election: its voters, candidates and questions. */
 
 import { join } from 'node:path'
+import { mapAsync } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { replaceFile } from '../../../office/base/files/read-write.ts'
 import type { VoterMapping } from '../../../office/importing/voters/mapping.ts'

@@ -7,11 +7,12 @@
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { unique } from '../../../../core/base/lists.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import { claimsOf, encryptHandover, type HandoverFiles } from '../../../office/acts/handover.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
-import { isFailure } from '../../../office/base/error.ts'
+import { ignoring, isFailure } from '../../../office/base/error.ts'
 import { changeFile } from '../../../office/base/files/change-file.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
 import { HANDOVER_BYTES_MAX } from '../../../office/base/limits.ts'
@@ -31,7 +32,7 @@ import { type Desk, folderOf } from '../desk.ts'
 import { type PublishedElection, resolveElection } from '../members.ts'
 import { settleCodes } from '../voters/code-sets.ts'
 import { findMadeRoll, loadAdded, loadEditions, needsCodes } from './editions.ts'
-import { networkParts } from './network-parts.ts'
+import { networkParts, partsBelow } from './network-parts.ts'
 import { codesVersion } from './status.ts'
 
 export const BACKUP_STEP = 'backup'
@@ -62,7 +63,9 @@ export async function makeBackup(
     for (const name of (await listFilesBelow(path)).filter(isBackedUp)) {
       const file = join(path, name)
       // The files of an old key stay encrypted, because the desk cannot open them.
-      parts[`${id}/${name}`] = await (groupOfFile(name) === 'aside' ? readFile(file) : readInput(file, HANDOVER_BYTES_MAX))
+      parts[`${id}/${name}`] = await (groupOfFile(name) === 'aside'
+        ? readFile(file)
+        : readInput(file, HANDOVER_BYTES_MAX))
     }
   }
 
@@ -75,7 +78,6 @@ export async function makeBackup(
   for (const edition of editions) await noteSaved(edition)
   return file
 }
-
 
 async function noteSaved(edition: PublishedElection): Promise<void> {
   const savedCodes = await codesVersion(edition)

@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../../client/light/checkpoint-file.ts'
 import type { TrustRoot } from '../../../../client/types.ts'
 import { utf8 } from '../../../../core/base/bytes.ts'
+import { present } from '../../../../core/base/present.ts'
 import { unicodeJson } from '../../../../core/base/unicode.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/genesis.ts'
 import type { HandoverFiles } from '../../../office/acts/handover.ts'
@@ -12,7 +13,6 @@ import { readInput } from '../../../office/base/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../../../office/base/limits.ts'
 import { STRINGS } from '../../store/json-file.ts'
 import { type Desk, presentSettings } from '../desk.ts'
-
 
 const ADDRESSES = z.object({
   peers: STRINGS,

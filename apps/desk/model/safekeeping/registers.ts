@@ -37,7 +37,7 @@ import { noteRolls, type PublishedElection } from '../members.ts'
 import { wholeRegister } from '../spares.ts'
 import { storeRegister } from '../voters/stored-register.ts'
 import { findMadeRoll, loadAdded, loadEditions } from './editions.ts'
-import { networkParts } from './network-parts.ts'
+import { networkParts, partsBelow } from './network-parts.ts'
 
 /** Returns the names of the files that the other registrars compare. */
 export function partNames({ papers }: PublishedElection): readonly string[] {
@@ -49,7 +49,10 @@ export async function findMakersFiles(edition: PublishedElection): Promise<Map<s
   const { folder, acceptedRoll } = edition
   const isOwn = !acceptedRoll || (await findMadeRoll(edition))
   const files = new Map(
-    partNames(edition).map((name) => [name, isOwn ? join(folder.credentials, name) : receivedPath(folder, acceptedRoll!, name)]),
+    partNames(edition).map((name) => [
+      name,
+      isOwn ? join(folder.credentials, name) : receivedPath(folder, acceptedRoll!, name),
+    ]),
   )
   return files.values().every(existsSync) ? files : new Map()
 }

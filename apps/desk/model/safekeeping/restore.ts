@@ -48,7 +48,13 @@ export async function restoreVote(
   const registrar = key.publicKey
   await desk.keyring.holding(key, async () => {
     if (isBackup) await restoreBackup(desk, election, parts, opener, key)
-    else await takeRegisters(desk, election, { named, parts, registrar, isTrusted: isTrusted || equalBytes(sender, registrar) })
+    else
+      await takeRegisters(desk, election, {
+        named,
+        parts,
+        registrar,
+        isTrusted: isTrusted || equalBytes(sender, registrar),
+      })
     await recoverTicks(desk, election.voteId)
   })
 }

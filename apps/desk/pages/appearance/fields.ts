@@ -8,6 +8,7 @@ import { plainProse } from '../../../../client/drawing/prose.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
 import { MAX_DOCUMENT_BYTES } from '../../../../core/election/rules/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { orFail } from '../../../office/base/error.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import type { PictureFrame } from '../../../office/importing/drafts/appearance/limits.ts'
 import { type DraftFiles, findProjectFrame } from '../../../office/importing/drafts/appearance/load.ts'
@@ -16,7 +17,8 @@ import {
   type DraftAnswer,
   type DraftContent,
   type DraftPresentation,
-  listPaperQuestions,
+  fieldsIn,
+  paperStarts,
   profileOf,
 } from '../../store/draft.ts'
 import { storeFile } from '../../store/draft-files.ts'
@@ -167,7 +169,10 @@ export async function storeUploads(
 export function frameIn(draft: DraftContent, i: number): PictureFrame | undefined {
   if (!('budget' in fieldsIn(draft.questions[i]))) return undefined
   const starts = paperStarts(draft)
-  const ofPaper = draft.questions.slice(starts.findLast((start) => start <= i), starts.find((start) => start > i))
+  const ofPaper = draft.questions.slice(
+    starts.findLast((start) => start <= i),
+    starts.find((start) => start > i),
+  )
   return findProjectFrame(ofPaper, draft.translations)
 }
 

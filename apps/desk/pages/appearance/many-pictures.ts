@@ -10,7 +10,6 @@ import {
   answersOf,
   type DraftAnswer,
   type DraftContent,
-  type DraftQuestion,
   namesOf,
   profileOf,
   profilesOf,
@@ -86,13 +85,11 @@ export function addPictures(
         reporter.progress(picture.name, pictures.indexOf(picture) / pictures.length)
         const path = await storeUpload(texts, folder.path, 'picture', picture, frameIn(before, i))
         if (path.ok) await folder.draft.change((draft) => withPicture(draft, i, answer, path.value))
-        else
-          errors[`picture-${i + 1}-${rows[answers.indexOf(answer)]}-file`] = path.error.detail
+        else errors[`picture-${i + 1}-${rows[answers.indexOf(answer)]}-file`] = path.error.detail
       }
     }
   })
 }
-
 
 function withPicture(draft: DraftContent, i: number, name: string, picture: string): DraftContent {
   const question = draft.questions[i]

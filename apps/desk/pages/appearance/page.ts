@@ -2,7 +2,6 @@
 
 import { accentsOf } from '../../../../client/drawing/accents.ts'
 import { joinSentences } from '../../../../client/format/format.ts'
-import type { Texts } from '../../../locales/compiled/desk.ts'
 import { html } from '../../../office/base/format/html.ts'
 import { canShowTimesIn } from '../../../office/base/format/local-time.ts'
 import { DraftField } from '../../../office/importing/drafts/draft-field.ts'
@@ -16,6 +15,7 @@ import type { DeskSettings } from '../../store/folder.ts'
 import { loadOwnOrganiser, organiserFile } from '../../store/profile.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'
 import { drawTownFields } from '../draft/more-fields.ts'
+import { SHORT_TEXT } from '../draft/rule-parts.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph, sheet } from '../frame/components.ts'
@@ -132,7 +132,9 @@ async function submit(
     ...toFieldErrors(texts, root.problems),
     ...errorsIn({
       name: organiser?.name === '' && t.noName,
-      colour: darker ? t.pale({ colour: darker }) : colour && !COLOUR.test(colour) && `${t.colour}: ${t.colourHint}`,
+      colour: darker
+        ? t.pale({ colour: darker })
+        : colour && !COLOUR.test(colour) && `${t.colour}: ${t.colourHint}`,
       newLogo: logo?.ok === false && logo.error.detail,
     }),
   }
@@ -149,7 +151,9 @@ async function submit(
   if (town) await desk.settings.set(town)
   await draft?.draft.set({ organiser })
   if (view.isForAll) {
-    await organiserFile(desk).set({ organiser: await carryOrganiser(organiser, { from: path, to: desk.path }) })
+    await organiserFile(desk).set({
+      organiser: await carryOrganiser(organiser, { from: path, to: desk.path }),
+    })
   }
 
   if (form.does !== 'save') return drawAppearance(request, view)
@@ -178,4 +182,3 @@ function darkerShade(colour: string): string | undefined {
   const { light } = accentsOf(colour)
   return COLOUR.test(colour) && light !== colour ? light : undefined
 }
-

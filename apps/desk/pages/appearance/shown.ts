@@ -2,6 +2,7 @@
 
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Member } from '../../../../client/group/member.ts'
+import { getOrInsert } from '../../../../core/base/collections.ts'
 import { LruMap } from '../../../../core/base/lru-map.ts'
 import { findFile } from '../../../../core/election/files/pieces.ts'
 import type { Booklet, Picture } from '../../../../core/election/files/types.ts'
@@ -73,7 +74,6 @@ export async function fetchAppearance(network: NetworkCache, member: Member): Pr
   const patience = network.silentSince === undefined ? READING_WAIT_MS : SILENT_WAIT_MS
   return { appearance, documentAt, ...(await Promise.race([files, wait(patience, missing, { ref: false })])) }
 }
-
 
 /** Serves the document of a published question, as the network has it. */
 export const documentPage: DeskPage = {

@@ -82,9 +82,9 @@ function findFieldName(
   const ofQuestion = (name: string): string => `${name}-${number}`
   if (code === 'amount-unclear') return ofQuestion('amounts')
   const question = draft.questions?.[number - 1]
-  
 
-  const ofBudget = keys[0] === 'questions' && findBudgetField(code, keys.slice(1), numbers, fieldsIn(question))
+  const ofBudget =
+    keys[0] === 'questions' && findBudgetField(code, keys.slice(1), numbers, fieldsIn(question))
   if (ofBudget) return ofBudget
   if (key === 'document') return `${ofQuestion(key)}-name`
   if (key === 'majority' && numbers.length === 1) return ofQuestion('needs')
@@ -102,7 +102,9 @@ function findBudgetField(
 ): string | undefined {
   const [key = '', inner] = keys
   const named = (words: readonly string[], depth = 1): string =>
-    [words.join(' ').replace(/ ./g, (next) => next.trim().toUpperCase()), ...numbers.slice(0, depth)].join('-')
+    [words.join(' ').replace(/ ./g, (next) => next.trim().toUpperCase()), ...numbers.slice(0, depth)].join(
+      '-',
+    )
 
   if (ballot === 'points' && (key === 'min' || key === 'max')) return named(['points', key])
   if (key === 'min' && budget !== undefined && (min === 0 || min === 1)) return named(['leastProjects'])

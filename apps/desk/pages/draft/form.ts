@@ -25,16 +25,7 @@ import { oneOf } from '../../store/lists.ts'
 import { drawOrganiser, uploading } from '../appearance/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, block, facts, type PageContent, paragraph } from '../frame/components.ts'
-import {
-  button,
-  COUNT,
-  choices,
-  electionForm,
-  field,
-  foldedFields,
-  hidden,
-  selectField,
-} from '../frame/fields.ts'
+import { button, choices, electionForm, field, foldedFields, hidden, selectField } from '../frame/fields.ts'
 import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { namedField } from '../parts.ts'
@@ -47,7 +38,7 @@ import { drawProvisions, type ProvisionsView, takeProvisions } from './provision
 import { drawQuestions, takeQuestion } from './question.ts'
 import { addAbstention } from './rule-fields.ts'
 import { AMOUNT } from './rule-parts.ts'
-import { drawShareFields, takeShare } from './share-fields.ts'
+import { drawScaleField, drawShareFields, takeShare } from './share-fields.ts'
 import type { FormStep } from './steps.ts'
 import {
   DROP_TRANSLATIONS,
@@ -212,9 +203,7 @@ function drawElectorate(texts: Texts, { draft, errors, voters }: DraftView): Pag
       { name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: textIn(weight), ...AMOUNT },
       errors,
     ),
-    // Only an administrator without the list of voters must state the parts of one vote.
-    (!hasList || hasScale) &&
-      field({ name: 'weightScale', ...t.weightScale, value: textIn(weightScale), ...COUNT }, errors),
+    (!hasList || hasScale) && drawScaleField(texts, weightScale, errors),
   ]
 
   return [

@@ -10,9 +10,10 @@ import {
   splitPhrase,
   wholeIn,
 } from '../../../office/importing/drafts/shares.ts'
+import { textIn } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { block } from '../frame/components.ts'
-import { checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
+import { COUNT, checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
 import { toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { SHORT_TEXT } from './rule-parts.ts'
@@ -92,6 +93,11 @@ function findOption({ kind, written }: ShareField): { readonly option: Option; r
   const common = OFFERED[kind].find((option) => OPTIONS[option] === `${comparison} ${amount}`)
   if (common) return { option: common, amount: '' }
   return { option: isMore ? 'typedMoreThan' : 'typedAtLeast', amount }
+}
+
+/** Draws the field for the parts of one vote. Only an administrator without the list of voters needs it. */
+export function drawScaleField({ decision: t }: Texts, scale: unknown, errors: FieldErrors): Html {
+  return field({ name: 'weightScale', ...t.weightScale, value: textIn(scale), ...COUNT }, errors)
 }
 
 /** Reads the fields of a share as the phrase for the draft. Returns undefined if the clerk wants none. */

@@ -2,6 +2,8 @@
  * The building blocks of the desk's pages: paragraphs, panels, links, lists and tables. Form components are
  * in `fields.ts`. All text is HTML-escaped.
  */
+
+import { compact } from '../../../../core/base/lists.ts'
 import { Html, type HtmlPart, html } from '../../../office/base/format/html.ts'
 
 /**
@@ -12,10 +14,11 @@ export type PageContent = HtmlPart | false | readonly PageContent[]
 
 /** Joins content into HTML, with one part on each line. */
 export function stack(content: PageContent): Html {
-  const parts = ([content] as unknown[]).flat(Infinity).map((part) => (part === false ? '' : html`${part as HtmlPart}`.text))
+  const parts = ([content] as unknown[])
+    .flat(Infinity)
+    .map((part) => (part === false ? '' : html`${part as HtmlPart}`.text))
   return new Html(parts.filter(Boolean).join('\n'))
 }
-
 
 /**
  * The attributes of an HTML tag. An attribute set to `true` is written without a value. One set to `false` or
@@ -154,7 +157,11 @@ export function linkButton(
   kind: 'primary' | 'secondary' = 'primary',
   attributes?: TagAttributes,
 ): Html {
-  return tagged('a', text, { class: kind === 'primary' ? 'button' : 'button secondary', href: address, ...attributes })
+  return tagged('a', text, {
+    class: kind === 'primary' ? 'button' : 'button secondary',
+    href: address,
+    ...attributes,
+  })
 }
 
 /** Draws buttons and links side by side. */
@@ -214,7 +221,9 @@ export interface TableSpec {
 export function table({ caption, columns, rows }: TableSpec): Html {
   const head = columns.map((column) => tagged('th', column, { scope: 'col' }))
   const body = rows.map((cells) =>
-    cells === 'gap' ? tagged('td', '…', { colspan: columns.length }) : cells.map((cell) => tagged('td', cell)),
+    cells === 'gap'
+      ? tagged('td', '…', { colspan: columns.length })
+      : cells.map((cell) => tagged('td', cell)),
   )
   return tableOf(head, body, caption && tagged('caption', caption, { class: 'heard' }))
 }

@@ -2,7 +2,7 @@
 
 import type { ActPlan } from '../../../office/acts/plan.ts'
 import { type DisclosureOptions, disclosureReason } from '../../../office/acts/requests/disclosure.ts'
-import { userText } from '../../../office/base/format/html.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
 import { wordReasonError } from '../changes/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
@@ -23,7 +23,8 @@ export function drawDisclosure(
   const { act, asked, isOptional, codes } = disclosure
   const name = DISCLOSURE_FIELD
   const value = form?.text(name) ?? ''
-  const drawBox = (legend: string, label: string): Html => fieldset({ name, legend }, checkbox(name, label, !!value), errors)
+  const drawBox = (legend: string, label: string): Html =>
+    fieldset({ name, legend }, checkbox(name, label, !!value), errors)
   if (act === 'roll') {
     const box = drawBox(t.ofRoll, t.accept)
     return isOptional ? foldedFields(t.optional, box, !!value) : box
@@ -31,7 +32,9 @@ export function drawDisclosure(
   if (asked !== undefined) return [facts([[texts.plans.reason, userText(asked)]]), drawBox(t.asked, t.agree)]
 
   const reason = field({ name, label: t.reason, hint: t.hint, value }, errors)
-  return isOptional ? foldedFields(t.optional, reason) : [!codes.includes('sealed-opened') && paragraph(t.refused), reason]
+  return isOptional
+    ? foldedFields(t.optional, reason)
+    : [!codes.includes('sealed-opened') && paragraph(t.refused), reason]
 }
 
 /** Reads the clerk's acceptance. Returns errors if the plan needs one, and the form lacks it. */

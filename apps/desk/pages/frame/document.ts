@@ -2,12 +2,24 @@
 
 import { joinSentences } from '../../../../client/format/format.ts'
 import { sortNotices } from '../../../../client/format/notices.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { drawBarePage } from '../../bare-page.ts'
 import type { HeldOffice } from '../../store/keys.ts'
-import { type DeskScreen, hasErrors, linkTo, type ScreenNotice } from '../page.ts'
-import { attributesOf, block, link, list, panel, paragraph, stack, strong, withLink } from './components.ts'
+import { type DeskScreen, hasErrors, type ScreenNotice } from '../page.ts'
+import {
+  attributesOf,
+  block,
+  link,
+  list,
+  panel,
+  paragraph,
+  stack,
+  strong,
+  tagged,
+  withLink,
+} from './components.ts'
 import { button, errorSummary, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
 import { languageForm } from './language.ts'
@@ -45,7 +57,8 @@ export function drawDocument(screen: DeskScreen, layout: PageLayout): string {
   const name = subject && (subject.name || texts.elections.unnamed)
   const isNamed = name === undefined || name === title
   const fullTitle = isNamed ? title : `${title} - ${name}`
-  const writeTime = (ms: number): string => formatOf({ ...texts, timeZone: subject?.timeZone }).recentTime(ms, layout.now)
+  const writeTime = (ms: number): string =>
+    formatOf({ ...texts, timeZone: subject?.timeZone }).recentTime(ms, layout.now)
 
   const backupReminder: ScreenNotice = {
     rank: 'act',
@@ -62,7 +75,8 @@ export function drawDocument(screen: DeskScreen, layout: PageLayout): string {
   const { practice } = texts
   const ways = [link('overview', practice.overview), ' · ', link('../elections', practice.leave)]
   const main = stack([
-    layout.isPractice && paragraph(html`${practice.notice} <span class="unprinted">${ways}</span>`, { class: 'practice' }),
+    layout.isPractice &&
+      paragraph(html`${practice.notice} <span class="unprinted">${ways}</span>`, { class: 'practice' }),
     back && paragraph(link(...back), { class: 'back' }),
     panel(html`${strong(texts.locked)}<br>${texts.lockedStory}`, { id: 'gone', role: 'alert', hidden: true }),
     hasNetwork && drawSilence(layout, writeTime),
@@ -107,18 +121,23 @@ function drawNavigation({ texts, network, path }: PageLayout): Html {
   ])
 }
 
-
 function noticeHtml({ rank, content }: ScreenNotice): Html {
   return block({ class: rank === 'act' ? 'notice reminder unprinted' : 'notice panel' }, content)
 }
 
-
 type WriteTime = (ms: number) => string
 
-function lockForm({ texts, unlockedUntil, isRegisterOpen }: PageLayout, writeTime: WriteTime): Html | undefined {
+function lockForm(
+  { texts, unlockedUntil, isRegisterOpen }: PageLayout,
+  writeTime: WriteTime,
+): Html | undefined {
   if (!unlockedUntil && !isRegisterOpen) return undefined
   return postForm('lock', [
-    paragraph(unlockedUntil ? texts.signing.openUntil({ time: writeTime(unlockedUntil) }) : texts.safekeeping.unlock.open),
+    paragraph(
+      unlockedUntil
+        ? texts.signing.openUntil({ time: writeTime(unlockedUntil) })
+        : texts.safekeeping.unlock.open,
+    ),
     button(texts.signing.lock, undefined, 'secondary'),
   ])
 }
@@ -126,9 +145,7 @@ function lockForm({ texts, unlockedUntil, isRegisterOpen }: PageLayout, writeTim
 /** Draws the notice that the network is unreachable. A script shows or hides it while the page is open. */
 function drawSilence({ texts, silentSince, place }: PageLayout, writeTime: WriteTime): Html {
   const t = texts.network
-  const silence = silentSince
-    ? t.silentSince({ time: writeTime(silentSince) })
-    : t.silent
+  const silence = silentSince ? t.silentSince({ time: writeTime(silentSince) }) : t.silent
   return block({ role: 'status' }, [
     panel(joinSentences([silence, texts.lockedOut]), { id: 'silence', hidden: silentSince === undefined }),
     panel(withLink(t.answersAgain, place, texts.lookAgain), { id: 'answers', hidden: true }),

@@ -1,11 +1,12 @@
 /** Explains errors to the clerk. */
 
 import { unique } from '../../../../core/base/lists.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { say, type TranslatableMessage } from '../../../office/base/diagnostics/message.ts'
 import type { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { Remedy } from '../../../office/base/diagnostics/remedy.ts'
-import { type Html, html } from '../../../office/base/format/html.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import { details, IN_ENGLISH, type PageContent, paragraph, stack } from './components.ts'
 import { translate } from './message.ts'
 import { linkLine } from './patterns.ts'

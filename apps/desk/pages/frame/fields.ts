@@ -1,5 +1,6 @@
 /** Form components: fields, buttons and lists of error messages. All text is HTML-escaped. */
 
+import { compact } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, type HtmlPart, html, typed } from '../../../office/base/format/html.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -14,6 +15,7 @@ import {
   section,
   stack,
   type TagAttributes,
+  tagged,
   withDetailBelow,
 } from './components.ts'
 
@@ -148,7 +150,6 @@ export function labelFor(id: string, label: string): Html {
   return html`<label class="field" for="${id}">${label}</label>`
 }
 
-
 /** Draws the error message of a field, if it has one. */
 export function errorAt(name: string, errors: FieldErrors): Html | undefined {
   const mistake = errors[name]
@@ -189,7 +190,12 @@ export interface RadioGroup {
 export function choices(group: RadioGroup, errors: FieldErrors = {}): Html {
   const { name, value, options } = group
   const rows = options.map(({ text, hint, value: own }) =>
-    choice(hint === undefined ? text : withDetailBelow(text, hint), { type: 'radio', name, value: own, checked: own === value }),
+    choice(hint === undefined ? text : withDetailBelow(text, hint), {
+      type: 'radio',
+      name,
+      value: own,
+      checked: own === value,
+    }),
   )
   return fieldset(group, rows, errors)
 }
@@ -231,7 +237,9 @@ export interface SelectField {
 }
 
 export function select({ id, name, chosen, options }: SelectField, more?: TagAttributes): Html {
-  const rows = options.map(({ value, text, lang }) => tagged('option', text, { value, lang, selected: value === chosen }))
+  const rows = options.map(({ value, text, lang }) =>
+    tagged('option', text, { value, lang, selected: value === chosen }),
+  )
   return tagged('select', rows, { id, name, ...more })
 }
 
@@ -241,7 +249,11 @@ export function selectField(
   errors: FieldErrors = {},
 ): Html {
   const { name, label } = list
-  return stack([labelFor(name, label), errorAt(name, errors), select({ ...list, id: name }, errorAttributes(name, errors))])
+  return stack([
+    labelFor(name, label),
+    errorAt(name, errors),
+    select({ ...list, id: name }, errorAttributes(name, errors)),
+  ])
 }
 
 /** Draws a border around the fields of one question. */
@@ -252,7 +264,7 @@ export function fieldGroup(legend: Html, content: PageContent): Html {
 /** Draws a prepared text that the clerk can send to others. The button that copies it needs JavaScript. */
 export function readyText(texts: Texts, id: string, label: string, text: string): Html {
   const rows = Math.min(14, text.split('\n').length + 4)
-  
+
   return stack([
     labelFor(id, label),
     html`<textarea id="${id}" class="ready" rows="${rows}" readonly dir="auto">${text}</textarea>`,

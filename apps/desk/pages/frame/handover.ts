@@ -13,11 +13,11 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { heldKey, isSameKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { DeskPageRequest, DownloadResponse, FieldErrors } from '../page.ts'
+import { namesText } from '../phrases.ts'
 import { paragraph } from './components.ts'
 import { savedFile } from './downloads.ts'
 import { errorText } from './errors.ts'
 import { electionForm } from './fields.ts'
-import { formatOf } from './format.ts'
 import { submitRow } from './patterns.ts'
 import { unlocked, unlockField } from './unlock.ts'
 
@@ -81,5 +81,10 @@ function describeHandover(
   { uuid, snapshot }: DeskElection,
   step: string,
 ): HandoverStep {
-  return { networkId: network!.trust.networkId, election: uuid, step, registrars: snapshot.slowest!.registrars }
+  return {
+    networkId: network!.trust.networkId,
+    election: uuid,
+    step,
+    registrars: snapshot.slowest!.registrars,
+  }
 }

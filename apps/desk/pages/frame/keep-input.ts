@@ -4,7 +4,10 @@
  * A form about a voter is filled only after a click, because a colleague could otherwise send a code to an address
  * that the clerk had doubted.
  */
+
+import { unique } from '../../../../core/base/lists.ts'
 import { Mutex } from '../../../../core/base/mutex.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
 import { PUBLIC_PAGES } from '../../model/public-pages.ts'
 import type { ControlEdit, FormEdits } from '../../model/unsent.ts'
 

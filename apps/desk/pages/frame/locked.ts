@@ -4,7 +4,8 @@ import { randomUUID } from 'node:crypto'
 import { LockedError, officeOf } from '../../../office/base/files/encryption.ts'
 import type { Keyring } from '../../model/keyring.ts'
 import { type DeskOffice, findListKind, heldKey, OFFICES } from '../../store/keys.ts'
-import type { SubmittedForm } from '../forms.ts'
+import { oneOf } from '../../store/lists.ts'
+import { pickFields, type SubmittedForm } from '../forms.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -13,7 +14,8 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { linkButton, paragraph } from './components.ts'
+import { buttonParagraph } from '../parts.ts'
+import { paragraph } from './components.ts'
 import { hiddenFields, postForm } from './fields.ts'
 import { submitRow } from './patterns.ts'
 import { unlocked, unlockField } from './unlock.ts'
@@ -42,7 +44,6 @@ export const unlockPage: DeskPage = {
     return last.submit(request)
   },
 }
-
 
 /** Answers a {@link LockedError} with the office whose key is needed. */
 function toLockedOffice(error: unknown): DeskOffice {

@@ -16,6 +16,7 @@ import {
   section,
   strong,
   subheading,
+  tagged,
 } from './components.ts'
 
 export function drawBallot({

@@ -3,7 +3,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/base/format/html.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { FieldErrors } from '../page.ts'
-import { attributesOf } from './components.ts'
+import { attributesOf, tagged } from './components.ts'
 import { errorAt, errorAttributes, type FormField } from './fields.ts'
 
 /** Draws the fields `NAME-date` and `NAME-time`. The value is a local time, such as `2027-05-02 08:00`. */

@@ -40,5 +40,7 @@ export async function unlocked(
 ): Promise<{ readonly key: SigningKey } | { readonly errors: FieldErrors }> {
   const typed = form.exact('passphrase')
   const key = await keyring.unlock(office, typed)
-  return key ? { key } : { errors: { passphrase: typed ? texts.errors['passphrase-wrong'] : texts.signing.locked } }
+  return key
+    ? { key }
+    : { errors: { passphrase: typed ? texts.errors['passphrase-wrong'] : texts.signing.locked } }
 }

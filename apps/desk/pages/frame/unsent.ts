@@ -5,7 +5,8 @@ import { html } from '../../../office/base/format/html.ts'
 import { type FormEdits, forgetEdits, keepEdits, loadEdits, takeTurn } from '../../model/unsent.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo, type PageResponse } from '../page.ts'
-import { block, link, paragraph, stack } from './components.ts'
+import { linkParagraph } from '../parts.ts'
+import { block, paragraph, stack } from './components.ts'
 import { autosaveResponse } from './downloads.ts'
 
 /** Saves the edits that the script sends. */

@@ -20,8 +20,9 @@ import {
   type PageContent,
   paragraph,
   sheet,
-  stack,
   strong,
+  tableOf,
+  tagged,
 } from './components.ts'
 import { formatOf, type LocalTexts, previewFormatOf } from './format.ts'
 import { drawBallot } from './sheet.ts'

@@ -1,9 +1,10 @@
 /** Shows the progress of background work, and its errors and warnings. */
 
 import { LockedError } from '../../../office/base/files/encryption.ts'
-import { type Html, html } from '../../../office/base/format/html.ts'
-import { type DeskPageRequest, type DeskScreen, linkTo, type ScreenNotice } from '../page.ts'
-import { attributesOf, heading, IN_ENGLISH, linkButton, paragraph, section } from './components.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import type { DeskPageRequest, DeskScreen, ScreenNotice } from '../page.ts'
+import { buttonParagraph, sideButton } from '../parts.ts'
+import { heading, IN_ENGLISH, paragraph, section, tagged } from './components.ts'
 import { errorHtml } from './errors.ts'
 import { formatOf } from './format.ts'
 import { translate } from './message.ts'
@@ -15,7 +16,13 @@ import { translate } from './message.ts'
 export function workingScreen({ texts, work }: DeskPageRequest, pageUrl: string): DeskScreen | undefined {
   const standing = work.at(pageUrl)
   if (standing?.state !== 'running') return undefined
-  const bar = { id: 'share', 'data-live': true, 'aria-label': texts.working, max: 1, value: standing.share?.toFixed(2) }
+  const bar = {
+    id: 'share',
+    'data-live': true,
+    'aria-label': texts.working,
+    max: 1,
+    value: standing.share?.toFixed(2),
+  }
   return {
     title: texts.working,
     isWaiting: true,

@@ -1,13 +1,10 @@
 /** The notices of a desk whose network has only one validator, or a vacant office. */
 
 import { hasVacancy } from '../../../../client/governance/vacancy.ts'
-import type { Genesis } from '../../../../core/ledger/types.ts'
 import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { paragraph, withLink } from '../frame/components.ts'
 import type { DeskPageRequest, ScreenNotice } from '../page.ts'
-
-
 
 /** Asks the network only if the last known members need a notice, so that other desks never wait for it. */
 export async function findNetworkNotices(

@@ -17,9 +17,9 @@ import type { DeskSettings } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
 import { errorDetails } from '../frame/errors.ts'
-import { DICTATED, field, fileForm } from '../frame/fields.ts'
+import { field, fileForm } from '../frame/fields.ts'
 import { submitRow, withContentAbove } from '../frame/patterns.ts'
-import { describeMismatch } from '../network/checkpoint.ts'
+import { describeMismatch, dictatedField } from '../network/checkpoint.ts'
 import {
   type DeskPage,
   type DeskPageRequest,

@@ -113,6 +113,7 @@ async function drawAdmission(request: DeskPageRequest, held: readonly HeldOffice
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const chosen = OFFICES.filter((office) => [office, 'both'].includes(form.text('offices')))
-  if ((await heldOffices(request.folder)).length === 0) for (const office of chosen) await takeNew(request, office, form)
+  if ((await heldOffices(request.folder)).length === 0)
+    for (const office of chosen) await takeNew(request, office, form)
   return { goTo: 'reply' }
 }

@@ -3,8 +3,8 @@
  * verifies the copy.
  */
 
-import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/limits.ts'
-import { heldOffices, loadKeyFile, verifyKeyBackup } from '../../store/keys.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { heldOffices, loadKeyFile, noteKeyBackup } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { link, list, paragraph, withDetail } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
@@ -60,7 +60,8 @@ async function drawKeyBackup(
         ),
         'rows',
       ),
-      isDone ? buttonParagraph('elections', texts.continue)
+      isDone
+        ? buttonParagraph('elections', texts.continue)
         : fileForm('backup', [fileField('copy', t.copyFile, errors), submitRow(t.check)]),
     ],
   }

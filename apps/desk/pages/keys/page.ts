@@ -1,5 +1,6 @@
 /** The pages that list the clerk's administrator and registrar keys, and that create or import a key. */
 
+import { mapAsync } from '../../../../core/base/lists.ts'
 import { publicKeyOf } from '../../../../core/crypto/signatures.ts'
 import { isValidPartyName } from '../../../../node/home/card.ts'
 import { MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
@@ -7,11 +8,9 @@ import { decodeKeyFile } from '../../../../node/keys/files/key-files.ts'
 import { findPassphraseError, normalisePassphrase } from '../../../../node/keys/files/keystore.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
-import type { Html } from '../../../office/base/format/html.ts'
 import { cardFileOf } from '../../../office/founding/officer-keys.ts'
 import type { SigningKey } from '../../../office/network/session.ts'
 import {
-  createKey,
   type DeskOffice,
   type HeldOffice,
   heldKey,
@@ -24,7 +23,7 @@ import {
   storeKey,
 } from '../../store/keys.ts'
 import type { SubmittedForm, UploadedFile } from '../forms.ts'
-import { heading, paragraph, remark, section, stack, withLink } from '../frame/components.ts'
+import { heading, type PageContent, paragraph, remark, section, withLink } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { codeOf } from '../frame/errors.ts'
 import { field, fileField, fileForm, hidden, OTHER_PASSPHRASE, postForm } from '../frame/fields.ts'
@@ -38,7 +37,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { buttonParagraph, linkParagraph, namedField } from '../parts.ts'
+import { buttonParagraph, linkParagraph, namedField, sideButton } from '../parts.ts'
 import { checkForm, redrawing, refuseForm, requireFile } from '../refusals.ts'
 import { findOldKeys } from './replace.ts'
 
@@ -54,7 +53,11 @@ export const cardPage: DeskPage = {
   path: 'card',
   show: async ({ folder, query }) => {
     const office = officeOf(query.office)
-    return savedFile(`${office}.card.json`, await readInput(cardFileOf(keyPath(folder, office)), MAX_CARD_BYTES), 'json')
+    return savedFile(
+      `${office}.card.json`,
+      await readInput(cardFileOf(keyPath(folder, office)), MAX_CARD_BYTES),
+      'json',
+    )
   },
 }
 
@@ -72,7 +75,9 @@ async function showKeys(request: DeskPageRequest): Promise<DeskScreen> {
     return section({}, [
       heading(offices[office]),
       remark(duties[office]),
-      key ? await drawKeyStatus(request, key) : [paragraph(none), paragraph(sideButton('key', { office }, getFor[office]))],
+      key
+        ? await drawKeyStatus(request, key)
+        : [paragraph(none), paragraph(sideButton('key', { office }, getFor[office]))],
     ])
   })
 
@@ -99,7 +104,10 @@ async function drawKeyStatus(
   const known = nameInNetwork(offices, office, publicKey)
   if (known) return paragraph(t.inOffice({ name: known }))
   if (isRemoved(offices, office, publicKey))
-    return [paragraph(texts.successor.removed), buttonParagraph(linkTo('replace-key', { office }), texts.replaceKey.title)]
+    return [
+      paragraph(texts.successor.removed),
+      buttonParagraph(linkTo('replace-key', { office }), texts.replaceKey.title),
+    ]
 
   return [
     buttonParagraph('reply', texts.invitation.reply),
@@ -110,7 +118,11 @@ async function drawKeyStatus(
 }
 
 /** Draws the fields that {@link takeNew} reads. */
-export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?: SubmittedForm): PageContent {
+export function newKeyFields(
+  { keys: t }: LocalTexts,
+  errors: FieldErrors,
+  form?: SubmittedForm,
+): PageContent {
   return [
     namedField(t, 'name', form?.text('name') ?? '', errors, {
       more: { autocomplete: 'organization' },

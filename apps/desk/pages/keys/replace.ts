@@ -97,8 +97,7 @@ async function drawReplacement(request: DeskPageRequest, errors: FieldErrors = {
   ]
 
   const old = await findOldKeys(request)
-  const isOpen =
-    query.found !== undefined || held.length === 0 || !!(errors.old ?? errors.passphrase)
+  const isOpen = query.found !== undefined || held.length === 0 || !!(errors.old ?? errors.passphrase)
   return {
     ...frame,
     body: [
@@ -117,8 +116,7 @@ async function drawReopening(request: DeskPageRequest, errors: FieldErrors): Pro
     // While the old key holds its office, it comes back itself, and its files stay as they are.
     const isLeft = !(offices && nameInNetwork(offices, key.office, key.publicKey))
     const isLocked = (await heldKey(folder, key.office)) && !(await keyring.key(key.office))
-    if (isLocked && (isLeft || errors.passphrase) && (await hasFilesToOpen(folder, key)))
-      locked = key.office
+    if (isLocked && (isLeft || errors.passphrase) && (await hasFilesToOpen(folder, key))) locked = key.office
   }
 
   return postForm(PATH, [
@@ -169,7 +167,8 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
 
   const offices = (await network?.offices())?.value ?? refuseForm({ '': texts.errors['no-peer'] })
   for (const key of opened) {
-    const isInOffice = (publicKey?: Uint8Array): boolean => !!publicKey && !!nameInNetwork(offices, key.office, publicKey)
+    const isInOffice = (publicKey?: Uint8Array): boolean =>
+      !!publicKey && !!nameInNetwork(offices, key.office, publicKey)
     if (!isInOffice(key.publicKey) || isInOffice(await heldKey(folder, key.office))) continue
     keyring.lock()
     await useKeyAgain(folder, key)
@@ -182,7 +181,8 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     needsKey ||= !currentKey
     if (!currentKey) continue
 
-    const present = opened.find(hasPublicKey(currentKey)) ?? orRefuse(await unlocked(request, key.office, form)).key
+    const present =
+      opened.find(hasPublicKey(currentKey)) ?? orRefuse(await unlocked(request, key.office, form)).key
     const bringBack = (): Promise<void> => bringFilesBack(folder, key, present)
     await (key.office === 'registrar' ? keyring.holding(present, bringBack) : bringBack())
   }

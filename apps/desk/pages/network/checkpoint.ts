@@ -4,6 +4,7 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import { fetchDictatedTrust } from '../../../office/founding/checkpoint.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, type PageContent, paragraph } from '../frame/components.ts'
@@ -13,13 +14,26 @@ import type { DeskPageRequest, FieldErrors } from '../page.ts'
 import { refuseForm } from '../refusals.ts'
 
 /** Draws the field for an id that an operator reads aloud. It keeps the text of the refused `form`. */
-export function dictatedField(name: string, label: string, hint: string, errors: FieldErrors, form?: SubmittedForm): Html {
+export function dictatedField(
+  name: string,
+  label: string,
+  hint: string,
+  errors: FieldErrors,
+  form?: SubmittedForm,
+): Html {
   return field({ name, label, hint, value: form?.text(name) ?? '', ...DICTATED }, errors)
 }
 
-export function checkpointForm({ network: t }: Texts, errors: FieldErrors, form?: SubmittedForm): PageContent {
+export function checkpointForm(
+  { network: t }: Texts,
+  errors: FieldErrors,
+  form?: SubmittedForm,
+): PageContent {
   const id = dictatedField('present', t.presentId, t.presentIdHint, errors, form)
-  const content = [paragraph(t.renewStory), postForm('network', [id, submitRow(t.find, undefined, 'secondary')])]
+  const content = [
+    paragraph(t.renewStory),
+    postForm('network', [id, submitRow(t.find, undefined, 'secondary')]),
+  ]
   return details(t.renew, content, 'present' in errors)
 }
 

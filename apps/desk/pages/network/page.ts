@@ -21,6 +21,7 @@ import {
   details,
   facts,
   heading,
+  type LabelledValue,
   largePanel,
   link,
   linkButton,
@@ -28,7 +29,7 @@ import {
   remark,
 } from '../frame/components.ts'
 import { codeOf, errorDetails, errorText } from '../frame/errors.ts'
-import { DICTATED, field, fileForm, VERBATIM } from '../frame/fields.ts'
+import { field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { submitRow, withContentAbove } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
@@ -36,7 +37,7 @@ import { linkParagraph, namedField } from '../parts.ts'
 import { namesText } from '../phrases.ts'
 import { entranceForm } from '../practice/entrance.ts'
 import { checkForm, redrawing, refuseForm } from '../refusals.ts'
-import { checkpointForm, describeMismatch, renewCheckpoint } from './checkpoint.ts'
+import { checkpointForm, describeMismatch, dictatedField, renewCheckpoint } from './checkpoint.ts'
 
 export const networkPage: DeskPage = {
   path: 'network',
@@ -170,7 +171,11 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     found = address ? await fetchSite(address, file?.bytes) : { genesis: file!.bytes, peers: [], page: [] }
   } catch (error) {
     const siteErrors: Readonly<Record<string, string>> = t.siteErrors
-    const screen = await drawChoice(request, { address: siteErrors[codeOf(error) ?? ''] ?? errorText(texts, error) }, form)
+    const screen = await drawChoice(
+      request,
+      { address: siteErrors[codeOf(error) ?? ''] ?? errorText(texts, error) },
+      form,
+    )
     return withContentAbove(screen, errorDetails(texts, error))
   }
 
@@ -180,7 +185,11 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
 
   const { genesis, ...settings } = found
   const founding = { genesis: parsed, networkId: networkIdOf(genesis) }
-  const dictated = await fetchDictatedTrust(founding, found.peers.length > 0 ? found.peers : knownPeers(founding), typed)
+  const dictated = await fetchDictatedTrust(
+    founding,
+    found.peers.length > 0 ? found.peers : knownPeers(founding),
+    typed,
+  )
   if ('mismatch' in dictated) refuseForm({ id: describeMismatch(texts, dictated) })
   await folder.setNetwork(genesis, settings, dictated.trust)
   return { goTo: 'keys' }
@@ -197,5 +206,10 @@ interface NetworkSource {
 async function fetchSite(address: string, file?: Uint8Array): Promise<NetworkSource> {
   const { genesis, peers, address: page, office } = await readSite(address, new AbortController().signal)
   const contact = compact([office?.name, office?.telephone, office?.email]).join(', ')
-  return { genesis: file ?? genesis, peers, page: parsePageAddress(page).ok ? [page] : [], ...(contact && { contact }) }
+  return {
+    genesis: file ?? genesis,
+    peers,
+    page: parsePageAddress(page).ok ? [page] : [],
+    ...(contact && { contact }),
+  }
 }

@@ -5,7 +5,18 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/base/format/html.ts'
 import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
-import { actions, heading, linkButton, list, paragraph, sheet, stack, verbatim } from '../frame/components.ts'
+import {
+  actions,
+  heading,
+  linkButton,
+  list,
+  type PageContent,
+  paragraph,
+  sheet,
+  stack,
+  tagged,
+  verbatim,
+} from '../frame/components.ts'
 import { type DeskPage, linkTo } from '../page.ts'
 
 const STYLE = html`<style>
@@ -17,10 +28,13 @@ export const operatorPage: DeskPage = {
   needsNoNetwork: true,
   show: async ({ texts, query }) => {
     const t = texts.practice.operator
-    if (query.save !== undefined)
-      {
+    if (query.save !== undefined) {
       const body = tagged('body', tagged('main', [tagged('h1', t.heading), '\n', drawRequest(texts)]))
-      return { content: drawBarePage(texts, t.heading, body, STYLE), type: HTML_TYPE, saveAs: 'psephos-operator.html' }
+      return {
+        content: drawBarePage(texts, t.heading, body, STYLE),
+        type: HTML_TYPE,
+        saveAs: 'psephos-operator.html',
+      }
     }
 
     return {
@@ -46,4 +60,3 @@ function drawRequest({ practice: { operator: t } }: Texts): Html {
   ]
   return stack([paragraph(t.request), list(steps, 'numbers'), step(t.guide, 'docs/guides/operators.md')])
 }
-

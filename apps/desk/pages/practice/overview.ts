@@ -3,10 +3,11 @@
 import type { Member } from '../../../../client/group/member.ts'
 import { writeLink } from '../../../../client/links.ts'
 import { letterLink } from '../../../../client/voting/letter-link.ts'
-import { mapAsync } from '../../../../core/base/lists.ts'
+import { mapAsync, sortDescending } from '../../../../core/base/lists.ts'
 import { awaitsCount, hasResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { canClosePractice, countPracticeVoters } from '../../../office/acts/practice.ts'
 import { type Html, userText } from '../../../office/base/format/html.ts'
+import { folderOf } from '../../model/desk.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { liveAmong } from '../../model/members.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'
@@ -155,10 +156,7 @@ function resultStep({ texts }: DeskPageRequest, { uuid, status, waitsFor }: Memb
   const { declare, declaration } = texts.elections.tasks
   if (status === 'declared')
     return actions(linkButton(linkTo('declaration', uuid), declaration), sideButton('result', uuid, result))
-  return actions(
-    linkButton(linkTo('result', uuid), result),
-    waitsFor && sideButton('declare', uuid, declare),
-  )
+  return actions(linkButton(linkTo('result', uuid), result), waitsFor && sideButton('declare', uuid, declare))
 }
 
 function closingStep(

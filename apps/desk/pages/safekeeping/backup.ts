@@ -31,7 +31,7 @@ async function drawBackup(
 ): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.safekeeping.backup
-  
+
   return {
     title: texts.elections.tasks['save-codes'],
     errors,

@@ -10,11 +10,11 @@ import { isFailure } from '../../../office/base/error.ts'
 import { fetchDictatedTrust } from '../../../office/founding/checkpoint.ts'
 import { knownPeers } from '../../../office/network/connection.ts'
 import type { SigningKey } from '../../../office/network/session.ts'
+import { folderOf } from '../../model/desk.ts'
 import { resolveElection } from '../../model/members.ts'
 import { NetworkCache } from '../../model/network-cache.ts'
 import { type CarriedNetwork, networkIn } from '../../model/safekeeping/network-parts.ts'
 import { restoreVote } from '../../model/safekeeping/restore.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import {
   type DeskOffice,
   heldKey,
@@ -27,10 +27,10 @@ import {
 import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
 import { codeOf, errorText } from '../frame/errors.ts'
-import { DICTATED, field, fileField, fileForm } from '../frame/fields.ts'
+import { field, fileField, fileForm } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { unlockKeyFile } from '../keys/page.ts'
-import { describeMismatch } from '../network/checkpoint.ts'
+import { describeMismatch, dictatedField } from '../network/checkpoint.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, RedirectResponse } from '../page.ts'
 import { redrawing, refuseForm, requireFile } from '../refusals.ts'
 import { awaitRestore } from './restore.ts'
@@ -95,7 +95,8 @@ async function recover(request: DeskPageRequest, form: SubmittedForm): Promise<R
     if (vote.members.length === 0) refuseForm({ '': texts.errors['no-peer'] })
 
     for (const { office, own, name } of holders) {
-      if (!isSameKey(await heldKey(folder, office), own.publicKey)) await storeKey(folder, { office, name }, passphrase, own.privateKey)
+      if (!isSameKey(await heldKey(folder, office), own.publicKey))
+        await storeKey(folder, { office, name }, passphrase, own.privateKey)
       await noteKeyBackup(folder, office)
     }
 

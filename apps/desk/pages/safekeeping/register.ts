@@ -1,7 +1,7 @@
 /** The page on which a registrar saves the vote's registers for another desk, or for the commands. */
 
 import { compact, mapAsync } from '../../../../core/base/lists.ts'
-import { type Html, html } from '../../../office/base/format/html.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { holdsCodes, loadEditions } from '../../model/safekeeping/editions.ts'
 import { plainZip } from '../../model/safekeeping/plain-files.ts'
@@ -91,10 +91,7 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
       isDeleted(election) ? paragraph(texts.voters.deleted) : list(openings),
       listBelow(paragraph(texts.codes.registerStory), registers),
       hasCodes && [paragraph(t.codesStory), list([linkOf('register', t.codes, { plain: 'codes' })])],
-      !!files.paper?.sent && [
-        paragraph(texts.paper.fileStory),
-        list([linkOf('paper-file', PLAIN_NAME)]),
-      ],
+      !!files.paper?.sent && [paragraph(texts.paper.fileStory), list([linkOf('paper-file', PLAIN_NAME)])],
     ],
   }
 }

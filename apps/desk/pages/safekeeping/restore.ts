@@ -2,7 +2,7 @@
 
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { normalisePassphrase } from '../../../../node/keys/files/keystore.ts'
-import { type Html, html } from '../../../office/base/format/html.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import type { SigningKey } from '../../../office/network/session.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { recoverTicks } from '../../model/paper/recovered.ts'

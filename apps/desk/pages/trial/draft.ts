@@ -6,15 +6,15 @@
 import { toApiQuestion } from '../../../../client/queries/api-question.ts'
 import { methodOf } from '../../../../client/queries/counting-method.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
+import { present } from '../../../../core/base/present.ts'
 import type { AnyQuestion } from '../../../../core/election/question-types.ts'
 import { returnLinesError } from '../../../../core/election/return-codes/lines.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isYes } from '../../../office/importing/drafts/provisions.ts'
 import { type RuledQuestions, splitRule } from '../../../office/importing/drafts/rules.ts'
 import { wholeIn } from '../../../office/importing/drafts/shares.ts'
-import { readTime } from '../../../office/importing/tables/times.ts'
 import type { TrialElection, TrialQuestion } from '../../../pages/trial/file.ts'
-import { valueIn } from '../../model/failures.ts'
+import { timeIn } from '../../model/draft-editing.ts'
 import {
   accessOf,
   answersOf,
@@ -49,7 +49,9 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
   // The quorum is left out while it is wrong.
   const placeholder = { question: '?', answers: ['?'], blank: false, min: 1, max: 1 }
   const { rules } = finishedQuestions({ ...draft, questions: [placeholder] })
-  const ofQuestions = read.flatMap((ruled) => ruled.rules?.questions ?? ruled.questions.map(() => ({ kind: 'none' }) as const))
+  const ofQuestions = read.flatMap(
+    (ruled) => ruled.rules?.questions ?? ruled.questions.map(() => ({ kind: 'none' }) as const),
+  )
 
   return {
     uuid,
@@ -96,10 +98,8 @@ function readUnfinished(written: DraftQuestion, i: number, { draft: t }: Texts):
     : finishedQuestions({ questions: [splitRule(filled).question as DraftQuestion] })
 }
 
-
 /** Returns a question as voters will see it, with its counting method if it has one. */
 export function trialQuestion(question: AnyQuestion): TrialQuestion {
   const shown = toApiQuestion(question)
   return { ...shown, ...present({ method: methodOf(shown) }) }
 }
-

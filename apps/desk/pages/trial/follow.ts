@@ -2,6 +2,8 @@
  * Keeps the preview beside a draft's form up to date, and makes it show the question that the clerk is
  * editing.
  */
+
+import { unique } from '../../../../core/base/lists.ts'
 import type { PreviewNews } from '../../../pages/trial/file.ts'
 
 /**

@@ -22,12 +22,11 @@ import { paperLocationOf } from '../../../office/importing/drafts/provisions.ts'
 import { TRIAL_CODE } from '../../../office/mail/compose.ts'
 import { readPages } from '../../../office/register/codes/voters-page.ts'
 import { votersLanguage, votersTexts } from '../../languages.ts'
-import type { DraftContent } from '../../store/draft.ts'
-import type { ElectionProgress } from '../../store/election.ts'
+import { valueIn } from '../../model/failures.ts'
 import { contactOf } from '../../store/profile.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { printable } from '../frame/downloads.ts'
-import type { DeskPage, DeskPageRequest } from '../page.ts'
+import type { DeskPage } from '../page.ts'
 import { trialElection } from './draft.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
 
@@ -62,7 +61,9 @@ export const trialLetterPage: DeskPage = electionPage({
       closes: writeTime(announcedEnd(closesAt, timeZone)),
       pages: readPages([request.address + VOTERS_PAGE]),
       ...(contact && { contact }),
-      ...(provisions?.returnCodes && { back: { papers: [{ name, questions: questions as readonly Question[] }] } }),
+      ...(provisions?.returnCodes && {
+        back: { papers: [{ name, questions: questions as readonly Question[] }] },
+      }),
       trial,
       head: {
         ...(await loadOrganiser(ORGANISER.safeParse(draft.organiser).data, folder.path)),

@@ -11,11 +11,12 @@ import { draftProblems } from '../../model/draft.ts'
 import { markTried } from '../../store/checks.ts'
 import { accessOf } from '../../store/draft.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { actions, heading, lead, linkButton, NEW_TAB, paragraph, remark, stack } from '../frame/components.ts'
+import { actions, heading, lead, linkButton, NEW_TAB, paragraph, remark } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { goToPage } from '../frame/patterns.ts'
 import { type DeskPage, linkTo } from '../page.ts'
+import { sideButton } from '../parts.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
 
 export const trialPage: DeskPage = electionPage({
@@ -26,7 +27,6 @@ export const trialPage: DeskPage = electionPage({
     const { uuid, folder, slowest, poll } = election
     if (slowest ?? poll) return goToPage('election', uuid)
 
-    
     const draft = await folder.draft.read()
     if (draftProblems(draft, now).length > 0) return goToPage('draft', uuid, { check: 'yes' })
 
@@ -49,10 +49,12 @@ export const trialPage: DeskPage = electionPage({
             ),
             html`<iframe id="letter" class="letter" title="${t.letter}" src="${letter}"></iframe>`,
             remark(t.letterStory),
-          ] : [
+          ]
+        : [
             lead(t.storyOfKeys),
             paragraph(t.storyOfOthers),
-            actions(linkButton(voting, t.voteWithKey, 'primary', NEW_TAB)), ]
+            actions(linkButton(voting, t.voteWithKey, 'primary', NEW_TAB)),
+          ]
 
     return {
       title: texts.elections.tasks.trial,

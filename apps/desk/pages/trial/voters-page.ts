@@ -3,7 +3,7 @@
  * pages may embed it in a frame.
  */
 
-import { mapAsync } from '../../../../core/base/lists.ts'
+import { flatMapAsync } from '../../../../core/base/lists.ts'
 import { findFile } from '../../../../core/election/files/pieces.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/base/format/html.ts'
@@ -13,7 +13,7 @@ import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { isGroupFolder } from '../../store/groups.ts'
 import { documentDownload, loadDraftAppearance } from '../appearance/shown.ts'
-import { heading, paragraph, section } from '../frame/components.ts'
+import { heading, paragraph, section, tagged } from '../frame/components.ts'
 import { goToPage } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DownloadResponse, linkTo } from '../page.ts'
 import { buttonParagraph } from '../parts.ts'
@@ -26,9 +26,18 @@ export const VOTERS_PAGE = 'vote/'
  * The content security policy. Like that of the real voters' page, it allows WebAssembly, which speeds up
  * encryption.
  */
-const POLICY =
-  "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
-  "base-uri 'none'; form-action 'none'; frame-ancestors 'self'; require-trusted-types-for 'script'; trusted-types 'none'"
+const POLICY = [
+  "default-src 'none'",
+  "script-src 'self' 'wasm-unsafe-eval'",
+  "style-src 'self'",
+  "img-src 'self'",
+  "connect-src 'self'",
+  "base-uri 'none'",
+  "form-action 'none'",
+  "frame-ancestors 'self'",
+  "require-trusted-types-for 'script'",
+  "trusted-types 'none'",
+].join('; ')
 
 export const votersTrialPage: DeskPage = {
   path: VOTERS_PAGE,
@@ -81,7 +90,8 @@ async function readDraft(
   const election = new ElectionFolder(folder, uuid)
   // Published drafts have no trial run. Neither do the groups of a poll, because their folders are only
   // created when the poll is published.
-  if (isGroupFolder(election) || !election.hasDraft || (await election.progress.read()).isPublishing) return []
+  if (isGroupFolder(election) || !election.hasDraft || (await election.progress.read()).isPublishing)
+    return []
 
   const draft = await election.draft.read()
   const trial = trialElection(draft, now, texts)

@@ -11,7 +11,6 @@ import { localeForRules } from '../../../../client/rules/texts.ts'
 import { countLocaleOf } from '../../../../client/verdict/texts.ts'
 import { groupBy, setOf } from '../../../../core/base/collections.ts'
 import { compact } from '../../../../core/base/lists.ts'
-import { present } from '../../../../core/base/present.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import type { Booklet, Picture } from '../../../../core/election/files/types.ts'
 import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
@@ -104,12 +103,15 @@ export function wordQuestions(
     const rule = rules?.questions[i]
     const { grades = [], isBlankAllowed } = (isNumbers(question) && statedMethod(question)) || {}
     const { document, randomOrder } = appearance.questions?.[i] ?? {}
-    const answers = question.answers.flat().map((text, k) => ({
-      text,
-      cost: costText(k, rule, locale),
-      ...present({ category: categoryText(k, rule, locale) }),
-      ...booklet?.profiles[i]?.[k],
-    }))
+    const answers = question.answers.flat().map((text, k) => {
+      const names = categoriesOf(k, rule).map(locale.name)
+      return {
+        text,
+        cost: costText(k, rule, locale),
+        ...(names.length > 0 && { category: t.category({ names: locale.format.names(names) }) }),
+        ...booklet?.profiles[i]?.[k],
+      }
+    })
     const lists = isLists(question) && question.answers.map(({ length }) => answers.splice(0, length))
 
     return {
@@ -131,15 +133,6 @@ export function wordQuestions(
     }
   })
   return { questions, quorum: joinSentences(quorumLines(rules, locale)) }
-}
-
-function categoryText(
-  project: number,
-  rule: QuestionRule | undefined,
-  locale: ViewLocale,
-): string | undefined {
-  const names = categoriesOf(project, rule).map(locale.name)
-  return names.length > 0 ? locale.office.terms.category({ names: locale.format.names(names) }) : undefined
 }
 
 /** Says how voters answer a question: by choosing, ranking, grading or giving points. */
@@ -167,13 +160,14 @@ export function describeDecision(
   locale: ViewLocale,
 ): readonly string[] {
   const { rules } = companionOf(election)
-  const question = shownQuestion(election.draft.questions[index]!, rules?.questions[index])
+  const rule = rules?.questions[index]
+  const question = shownQuestion(election.draft.questions[index]!, rule)
   const counting = countLocaleOf(locale)
   const isCounted = isNumbers(question) && !exchangeIn([question])
   const method = isCounted && methodText(question, counting)
   return compact([
     isCounted && (method ? locale.office.weights.sentence({ text: method }) : counting.texts.noMethod),
-    ...ruleLines(question, rules?.questions[index], localeForRules(rules, locale)),
+    ...ruleLines(question, rule, localeForRules(rules, locale)),
     ...tieRules(question, counting),
   ])
 }

@@ -25,18 +25,27 @@ export function electionCard(
   { timeZone, rows = [] }: CardOptions,
 ): readonly string[] {
   const { opensAt, closesAt } = draft
+  const { mandatory, members, threshold, registrars, registrarThreshold } = custody
+  const anyOf = (count: number, names: readonly string[]): string =>
+    (count < names.length ? `any ${count} of ` : '') + names.join(', ')
+  const [always = [], others = []] = [mandatory, members].map((holders) =>
+    holders.map((holder) => holderText(holder)),
+  )
+  const readers = [always.join(', '), anyOf(threshold, others)].filter(Boolean).join(' and ')
+  const decide = registrarThreshold === 1 ? 'alone decides' : 'decide'
+
   const named = new Map([
     ['opens', briefTime(opensAt, timeZone)],
     ['closes', `${briefTime(closesAt, timeZone)}, ${durationText(closesAt - opensAt)} later`],
-    ['trustees', trusteesText(custody)],
-    ['registrars', registrarsText(custody)],
+    ['trustees', `${readers} could read ballots${mandatory.length + threshold > 1 ? ' together' : ''}`],
+    ['registrars', `${anyOf(registrarThreshold, registrars)} ${decide} who may vote, and the paper totals`],
     ...rows,
   ])
   return [
     ...englishLines(viewBallots([{ election: asElection(draft) }])),
     '',
     ...pairs([...named]).split('\n'),
-    ...provisionsPreview({ ...draft, draft }, timeZone),
+    ...provisionsPreview(asElection(draft), timeZone),
     ...unusualFacts(custody),
     ...custodyLines(custody).dangers.map((danger) => `warning: ${danger}`),
   ]
@@ -57,18 +66,4 @@ export function unusualFacts(custody: Custody): readonly string[] {
   return custodyLines(custody).facts.filter(
     (fact) => fact === ENGLISH_CUSTODY.texts.someOutside || !usual.facts.includes(fact),
   )
-}
-
-function trusteesText({ mandatory, members, threshold }: Custody): string {
-  const names = (holders: Custody['members']): string =>
-    holders.map((holder) => holderText(holder)).join(', ')
-  const some = threshold >= members.length ? names(members) : `any ${threshold} of ${names(members)}`
-  const needed = [names(mandatory), some].filter(Boolean).join(' and ')
-  return `${needed} could read ballots${mandatory.length + threshold > 1 ? ' together' : ''}`
-}
-
-function registrarsText({ registrars, registrarThreshold }: Custody): string {
-  const names = registrars.join(', ')
-  const some = registrarThreshold < registrars.length ? `any ${registrarThreshold} of ${names}` : names
-  return `${some} ${registrarThreshold === 1 ? 'alone decides' : 'decide'} who may vote, and the paper totals`
 }

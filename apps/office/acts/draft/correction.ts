@@ -76,16 +76,17 @@ export function viewCorrection(
 
 /** Names the withdrawn candidates whom a copy still has. The copy of an electorate keeps its poll's withdrawals. */
 export function viewWithdrawn({ record }: Member, copy: ElectionDraft = shownDraft(record)): Part {
+  const draft = shownDraft(record)
   const answers = copy.questions.flatMap((question) => question.answers.flat())
   const back = withdrawalsOf(record).filter(({ question, answer, candidate = -1 }) =>
-    answers.includes([shownDraft(record).questions[question]!.answers[answer]!].flat()[candidate + 1]!),
+    answers.includes([draft.questions[question]!.answers[answer]!].flat()[candidate + 1]!),
   )
   return (
     !record.ending?.electorates &&
     back.map(
       (withdrawal): Part =>
         (t, { name }) =>
-          t.correction.withdrawn({ name: name(withdrawnName(withdrawal, shownDraft(record))) }),
+          t.correction.withdrawn({ name: name(withdrawnName(withdrawal, draft)) }),
     )
   )
 }

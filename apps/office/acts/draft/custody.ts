@@ -34,6 +34,8 @@ export function custodyProblems({ alone, outsideSuffice, loneValidator }: Custod
 /** Tells a voter who can decrypt. If the network does not answer, says so and lets the voter continue. */
 export async function printCustody(client: Client, uuid: string, reporter: Reporter): Promise<void> {
   const custody = await asResult(client.custody(uuid))
-  if (custody.ok) for (const line of custodyText(custody.value)) reportFact(reporter, line)
-  else reportFact(reporter, `could not find out who can decrypt: ${custody.error.detail}`)
+  const lines = custody.ok
+    ? custodyText(custody.value)
+    : [`could not find out who can decrypt: ${custody.error.detail}`]
+  for (const line of lines) reportFact(reporter, line)
 }

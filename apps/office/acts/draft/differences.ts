@@ -83,7 +83,7 @@ function listRows(
 ): readonly DifferenceRow[] {
   const rows: DifferenceRow[] = []
   const topics = new Map<string, Describe | undefined>()
-  for (const { path, ...difference } of compareWithOriginal(original, copy)) {
+  for (const { path, before: old, after: fresh } of compareWithOriginal(original, copy)) {
     const field = path.join('.')
     if (field === 'series.nonce' || field.startsWith('series.papers')) continue
     const label = findLabel(path, locale)
@@ -99,29 +99,33 @@ function listRows(
       if (typeof value === 'object') return Object.values(value).map(write).join(', ')
       return isTime ? timeWriter(copy, locale)(Number(value)) : String(value)
     }
-    const values = [difference.before, difference.after]
+    const values = [old, fresh]
     const [before = '', after = ''] = values.map(write)
     const zone = companionOf(copy).timeZone ?? machineTimeZone()
     const brief = isTime ? values.map((ms) => (ms ? briefTime(Number(ms), zone) : '')) : undefined
     rows.push({ label, before, after, brief, isPlain: before !== '' && after !== '' })
   }
 
-  const only = (lines: readonly string[], others: readonly string[]): string =>
-    without(lines, others).join(' ')
-  for (const [label, describe] of topics) {
-    const [old = [], fresh = []] = [original, copy].map((election) => describe?.(election))
-    rows.push({ label, before: only(old, fresh), after: only(fresh, old), isPlain: false })
+  for (const [label, describe = () => []] of topics) {
+    const [old, fresh] = [describe(original), describe(copy)]
+    rows.push({
+      label,
+      before: without(old, fresh).join(' '),
+      after: without(fresh, old).join(' '),
+      isPlain: false,
+    })
   }
   return rows
 }
 
 /** Names a field whose value people can read as it is. */
 function findLabel(path: Path, { office: { terms, differences: t } }: ViewLocale): string | undefined {
-  if (path[0] === 'questions' && (path[2] === 'question' || path[2] === 'answers'))
-    return terms.question({ number: Number(path[1]) + 1 })
-  if (path[0] === 'translations') return terms.translations({ language: String(path[1]) })
-  if (path[0] === 'withdrawn') return t.withdrawn
-  if (path[0] === 'series' && path[1] === 'audiences') return terms.audience
+  const [field, key, part] = path
+  if (field === 'questions' && (part === 'question' || part === 'answers'))
+    return terms.question({ number: Number(key) + 1 })
+  if (field === 'translations') return terms.translations({ language: String(key) })
+  if (field === 'withdrawn') return t.withdrawn
+  if (field === 'series' && key === 'audiences') return terms.audience
 
   const labels: Readonly<Record<string, string>> = {
     name: t.name,
@@ -147,7 +151,8 @@ type Describe = (election: WithCompanion) => readonly string[]
 
 function findTopic(path: Path, locale: ViewLocale): readonly [label: string, describe: Describe | undefined] {
   const t = locale.office.differences
-  const [field, index] = path[0] === 'rules' ? path.slice(1) : path
+  const [topic] = path
+  const [field, index] = topic === 'rules' ? path.slice(1) : path
   if (field === 'questions' && typeof index === 'number') {
     const describe: Describe = (election) => {
       const question = election.draft.questions[index]
@@ -159,7 +164,7 @@ function findTopic(path: Path, locale: ViewLocale): readonly [label: string, des
     return [t.rule({ number: index + 1 }), describe]
   }
 
-  switch (path[0]) {
+  switch (topic) {
     case 'provisions':
       return [
         locale.changes.headings.provisions,
@@ -173,7 +178,7 @@ function findTopic(path: Path, locale: ViewLocale): readonly [label: string, des
       return [t.trustees, ({ draft }) => [locale.format.names(allTrustees(draft).map(({ name }) => name))]]
     case 'registrars':
     case 'appearance':
-      return [t[path[0]], undefined]
+      return [t[topic], undefined]
     default:
       return [t.other, undefined]
   }

@@ -10,7 +10,7 @@ import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { missingPieces } from '../../../../core/ledger/record/preconditions.ts'
 import { hasEndedWithoutResult, isBeforeCount, statusOf } from '../../../../core/ledger/record/status.ts'
 import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
-import type { ElectionRecord, Genesis, Party } from '../../../../core/ledger/types.ts'
+import type { ElectionRecord, Party } from '../../../../core/ledger/types.ts'
 import { OfficeError } from '../../base/error.ts'
 import { hashToUuid } from '../../importing/drafts/exchange-drafts.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
@@ -27,7 +27,7 @@ const PLANNING_MS = 3_600_000
 export async function planDraftOnce(
   json: unknown,
   context: PlanContext,
-  session: SigningSession,
+  { client, genesis }: SigningSession,
 ): ReturnType<typeof planPublication> {
   if (!isFields(json)) return planPublication(json, context)
 
@@ -36,29 +36,36 @@ export async function planDraftOnce(
   const id = hashToUuid(seed)
   const planWith = (more: Partial<PlanContext>) =>
     planPublication(json, { ...context, newUuid: () => id, ...more })
+  const nameOf = ({ publicKey }: Party): string =>
+    genesis.institutionOf(publicKey)?.holder.name ?? toHex(publicKey)
   const usual = await planWith({})
   // At the time 0, no opening is in the past.
   const timeless = usual.ok ? usual : await planWith({ now: 0 })
 
   const name = timeless.ok && timeless.value.content.drafts[0]!.name
   const stated = typeof json.uuid === 'string' && isUuid(json.uuid) ? json.uuid : undefined
-  const namesakes = context.liveElections?.filter((one) => one.name === name && canHaveResult(one))
-  for (const uuid of stated ? [stated] : (namesakes ?? []).map((one) => one.uuid)) {
+  const namesakes = (context.liveElections ?? []).filter((one) => one.name === name && canHaveResult(one))
+  for (const { uuid } of stated ? [{ uuid: stated }] : namesakes) {
     const latest = await findOwnRecord(uuid, context)
     if (!latest) continue
 
     // While a corrected copy runs, the file of its original does not stand for a new election.
-    const originals = stated ? [] : await readOriginals(session.client, latest)
+    const originals = stated ? [] : await readOriginals(client, latest)
     for (const record of [latest, ...recordsIn(originals)]) {
       const now = findPlanningTime(json, record)
       // Once the count has begun, a file without dates and id stands for the next election.
       if (!stated && now > 0 && !isBeforeCount(latest)) continue
 
+      // The officers of that time are the draft's defaults, and its trustees have the keys of that time.
+      const { draft } = record
+      const read = genesis.at(0) === genesis.next ? undefined : await asResult(client.records(draft.uuid))
+      const drafted = read?.ok && read.value.acts.find(({ kind }) => kind === 'draft')
       const plan = await planWith({
         now,
-        genesis: await fetchDraftGenesis(record, session),
-        renewTrustee: (trustee) => findDraftedTrustee(record, trustee, session),
-        newUuid: () => record.draft.uuid,
+        genesis: drafted ? genesis.at(drafted.height) : genesis.next,
+        renewTrustee: (trustee) =>
+          allTrustees(draft).find((one) => nameOf(one) === nameOf(trustee)) ?? trustee,
+        newUuid: () => draft.uuid,
       })
       if (
         plan.ok &&
@@ -81,24 +88,6 @@ function findPlanningTime(json: Readonly<Record<string, unknown>>, record: Elect
     return offset.ok ? [time - offset.value] : []
   })
   return moments.find((moment) => Math.abs(moment - draftedAt(record)) <= PLANNING_MS) ?? 0
-}
-
-/** Returns the network as it was when an election was drafted, because its officers are a draft's defaults. */
-async function fetchDraftGenesis(
-  { draft }: ElectionRecord,
-  { client, genesis }: SigningSession,
-): Promise<Genesis> {
-  if (genesis.at(0) === genesis.next) return genesis.next
-  const read = await asResult(client.records(draft.uuid))
-  const drafted = read.ok ? read.value.acts.find(({ kind }) => kind === 'draft') : undefined
-  return drafted ? genesis.at(drafted.height) : genesis.next
-}
-
-/** Returns a trustee with the key that its institution has in an election. */
-function findDraftedTrustee({ draft }: ElectionRecord, trustee: Party, { genesis }: SigningSession): Party {
-  const nameOf = ({ publicKey }: Party): string =>
-    genesis.institutionOf(publicKey)?.holder.name ?? toHex(publicKey)
-  return allTrustees(draft).find((drafted) => nameOf(drafted) === nameOf(trustee)) ?? trustee
 }
 
 /**

@@ -25,6 +25,7 @@ import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
 import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
 import { maxMotionsOf } from '../../base/group-rules.ts'
+import { includesBytes } from '../../base/lists.ts'
 import { hasRemainingFiles } from '../../importing/drafts/appearance/copy.ts'
 import type { PublishedFiles } from '../../importing/drafts/appearance/published.ts'
 import {
@@ -71,10 +72,10 @@ import { isFields, statesRules } from '../../importing/drafts/rules.ts'
 import { DESCRIBED } from '../../importing/drafts/translations.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
-import { nameOf } from '../../network/party-names.ts'
+import { namesOf } from '../../network/party-names.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import { weightsOf, weightWarning } from '../../register/codes/weight-report.ts'
-import { allot } from '../../register/rolls/series/allot.ts'
+import { type Allotment, allot } from '../../register/rolls/series/allot.ts'
 import { type ActPlan, toProblems } from '../plan.ts'
 import { custodyProblems } from './custody.ts'
 import { asElection, rulesIn } from './preview.ts'
@@ -166,19 +167,25 @@ export async function planPublication(
   const { corrects } = CORRECTS.safeParse(json).data ?? {}
   const original = corrects === undefined ? undefined : await context.findRecord(corrects)
   requireCurrent(original ? [original] : [])
-  const file = withRelease(json, original)
+  // A copy waits for its release if it must, also if it has taken `release: false` from its original.
+  const file = original && mustCopyAwaitRelease(original) ? { ...(json as object), release: 'true' } : json
+  const complete = withDefaults(file, context, original)
+  const appearance = original && companionOf(original).appearance
+  // A copy must name the same pieces of a booklet to share them.
+  const hasFixedPieces = appearance?.booklet && !appearance.booklet.sizes
+  const seated = context.genesis.registrars.map(({ publicKey }) => publicKey)
   let reading: Reading = {
     ...context,
     written: file,
-    vacantSeats: original ? listVacantSeats(original, context) : [],
-    separatesPictures: !context.lacksSecrecy && !(original && hasFixedPieces(original)),
+    vacantSeats: original ? registrarsOf(original).filter((key) => !includesBytes(seated, key)) : [],
+    separatesPictures: !context.lacksSecrecy && !hasFixedPieces,
   }
-  let read = await readElections(withDefaults(file, context, original), reading)
+  let read = await readElections(complete, reading)
   const kept =
     read.ok && original ? await fetchKeptFiles(read.value.drafts[0]!, original, context) : undefined
-  if (kept && original) {
-    reading = { ...reading, keptAppearance: companionOf(original).appearance }
-    read = await readElections(withDefaults(file, context, original), reading)
+  if (kept) {
+    reading = { ...reading, keptAppearance: appearance }
+    read = await readElections(complete, reading)
   }
 
   let elections = await readEarlierRun(file, read, reading)
@@ -202,34 +209,42 @@ export async function planPublication(
   if (!elections.ok) return elections
 
   const plan = publicationOf({ ...elections.value, json }, context)
-  const draft = plan.content.drafts[0]!
   const unfit = findBudgetFault(plan.content.drafts, context)
   if (unfit) return unfit
-  if (corrects === undefined) return findQuorumFault(plan, context) ?? ok(plan)
-  if (original === undefined) return refusal('unknown-election', uncorrectable(corrects, 'unknown').words)
-
-  const fault = correctionRejection(original, draft, context)
-  // A copy that is published may have taken the place of its original.
-  if (fault && !(await context.findRecord(draft.uuid)))
-    return refusal('draft-invalid', fault.words, fault.remedy)
-  return ok({
-    ...plan,
-    original,
-    hasNoDeadline:
-      !context.lacksSecrecy && awaitsPaperCheck(asElection(draft), await fetchLineage(original, context)),
-    keptBooklet: kept?.booklet,
-    problems: [...plan.problems, ...findMakerProblems(original, draft, context)],
-  })
+  if (!corrects) return findQuorumFault(plan, context) ?? ok(plan)
+  if (!original) return refusal('unknown-election', uncorrectable(corrects, 'unknown').words)
+  return planCopy({ ...plan, keptBooklet: kept?.booklet }, original, context)
 }
 
-/** Reads an election, and all that it corrects. */
-async function fetchLineage(
-  record: ElectionRecord,
+/** Checks that the draft of a plan can correct `original`, and adds what follows from that. */
+async function planCopy(
+  plan: PublicationPlan,
+  original: ElectionRecord,
   context: PlanContext,
-): Promise<readonly ElectionRecord[]> {
-  const { corrects } = companionOf(record)
-  const earlier = corrects === undefined ? undefined : await context.findRecord(corrects)
-  return [record, ...(earlier ? await fetchLineage(earlier, context) : [])]
+): Promise<Planned<PublicationPlan>> {
+  const { findRecord, offices, lacksSecrecy } = context
+  const draft = plan.content.drafts[0]!
+  const copy = asElection(draft)
+  const fault = correctionRejection(original, draft, context)
+  // A copy that is published may have taken the place of its original.
+  if (fault && !(await findRecord(draft.uuid))) return refusal('draft-invalid', fault.words, fault.remedy)
+
+  const lineage = lacksSecrecy ? [] : [original]
+  for (const record of lineage) {
+    const { corrects } = companionOf(record)
+    const earlier = corrects && (await findRecord(corrects))
+    if (earlier) lineage.push(earlier)
+  }
+
+  const problems = [...plan.problems]
+  if (changesMaker(original, copy)) {
+    const [holder = '', maker = ''] = namesOf(offices, 'registrar', [
+      original.roll!.registrar,
+      draft.registrars[0]!,
+    ])
+    problems.push({ code: 'other-maker', field: ['maker'], message: say.maker.changed({ holder, maker }) })
+  }
+  return ok({ ...plan, original, hasNoDeadline: !lacksSecrecy && awaitsPaperCheck(copy, lineage), problems })
 }
 
 /**
@@ -241,17 +256,11 @@ async function fetchKeptFiles(
   original: ElectionRecord,
   context: PlanContext,
 ): Promise<PublishedFiles | undefined> {
-  const hasFiles = original.pieces !== undefined && missingPieces(original) === 0 && !isDisposed(original)
-  if (!hasFiles || original.ending?.electorates === undefined) return undefined
-  if (haveSameTexts(original, asElection(copy))) return undefined
+  const hasFiles = original.pieces && missingPieces(original) === 0 && !isDisposed(original)
+  if (!hasFiles || original.ending?.electorates === undefined || haveSameTexts(original, asElection(copy)))
+    return undefined
   const published = await context.fetchFiles(original)
   return hasRemainingFiles(copy, original, published) ? published : undefined
-}
-
-/** Whether an election has a booklet with pieces of a fixed size. Its copy must name the same pieces to share them. */
-function hasFixedPieces(record: ElectionRecord): boolean {
-  const booklet = companionOf(record).appearance?.booklet
-  return booklet !== undefined && booklet.sizes === undefined
 }
 
 /** Compares each quorum with the voters who get its ballot paper. The list of a poll can be that of one electorate. */
@@ -265,8 +274,11 @@ function findQuorumFault(
   return content.drafts
     .map((draft, i) => {
       const weights = places?.[i]?.map((k) => listed[k]!) ?? listed
-      const totalWeight = sumBigInts(weights)
-      return checkQuorum(rulesIn(draft), { voters: weights.length, totalWeight }, listedScale)
+      return checkQuorum(
+        rulesIn(draft),
+        { voters: weights.length, totalWeight: sumBigInts(weights) },
+        listedScale,
+      )
     })
     .find((check) => !check.ok)
 }
@@ -323,33 +335,9 @@ async function readEarlierRun(json: unknown, usual: Planned, context: Reading): 
     : undefined
 }
 
-/** Lets a copy wait for its release if it must, also if it has taken `release: false` from its original. */
-function withRelease(json: unknown, original: ElectionRecord | undefined): unknown {
-  if (!original || !mustCopyAwaitRelease(original)) return json
-  return { ...(json as object), release: 'true' }
-}
-
-function findMakerProblems(
-  original: ElectionRecord,
-  draft: AccompaniedDraft,
-  { offices }: PlanContext,
-): readonly Problem[] {
-  if (!changesMaker(original, asElection(draft))) return []
-  const holder = nameOf(offices, 'registrar', original.roll!.registrar)
-  const maker = nameOf(offices, 'registrar', draft.registrars[0]!)
-  return [{ code: 'other-maker', field: ['maker'], message: (t) => t.maker.changed({ holder, maker }) }]
-}
-
-/** Returns the removed registrars of a copy's original, if the copy can name them. */
-function listVacantSeats(original: ElectionRecord, { genesis }: PlanContext): readonly Uint8Array[] {
-  return registrarsOf(original).filter(
-    (key) => !genesis.registrars.some(({ publicKey }) => equalBytes(publicKey, key)),
-  )
-}
-
 /** Returns the plan that publishes checked drafts. */
 export function publicationOf({ drafts, ...more }: Elections, context: PlanContext): PublicationPlan {
-  const { administrator, offices, now } = context
+  const { administrator, offices, now, list } = context
   const first = drafts[0]!
   const { json, poll, papers, schedules = [] } = more
   const names = poll?.names ?? papers?.series.papers
@@ -364,6 +352,8 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
   const namesakes = findNamesakes(drafts, json, context.liveElections)
   // People vote in a meeting while it lasts, however soon or short that is.
   const motions = maxMotionsOf(asElection(first))
+  const isKeyLate = provisionsOf(asElection(first)).returnCodes && isSoonForReturnKey(now, first.opensAt)
+  const allotment = papers && list && allot(papers.series, list)
 
   return {
     ...more,
@@ -374,8 +364,21 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     problems: [
       ...joinProblems(names, ofEach),
       ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
-      ...findCommonProblems(first, timeZone, context),
-      ...findListProblems(context.list, first, more),
+      ...compact<Problem>([
+        isMidnight(first.closesAt, timeZone) && {
+          code: 'midnight',
+          field: ['closesAt'],
+          message: say.publish.midnight,
+        },
+        isKeyLate && {
+          code: 'return-key-late',
+          field: ['opensAt'],
+          message: say.publish.returnKey,
+          remedy: 'send-key-early',
+        },
+        list && findWeightProblem(list, allotment?.places, first, !!poll),
+      ]),
+      ...toProblems('papers', allotment?.doubts ?? []),
     ],
     warnings: [
       ...namesakeWarnings(namesakes, first),
@@ -388,65 +391,40 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     namesakes,
     custodies,
     motions,
-    voters: poll ? undefined : (context.list?.voters ?? context.listed)?.length,
-    allotted: papers && context.list && allot(papers.series, context.list).places.map(({ length }) => length),
+    voters: poll ? undefined : (list?.voters ?? context.listed)?.length,
+    allotted: allotment?.places.map(({ length }) => length),
   }
 }
 
 /** Joins the items of all electorates. An item that all share appears once; the others get their electorate's name. */
 export function byElectorate<T>(
-  names: readonly string[] | undefined,
+  names: readonly string[] = [],
   itemLists: readonly (readonly T[])[],
   keyOf: (item: T) => string,
   named: (item: T, name: string) => T,
 ): readonly T[] {
   const keys = itemLists.map((items) => items.map(keyOf))
   const isCommon = (item: T): boolean => keys.every((itemKeys) => itemKeys.includes(keyOf(item)))
-  const particular = names?.flatMap((name, i) =>
+  const particular = names.flatMap((name, i) =>
     (itemLists[i] ?? []).flatMap((item) => (isCommon(item) ? [] : [named(item, name)])),
   )
-  return [...(itemLists[0] ?? []).filter(isCommon), ...(particular ?? [])]
+  return [...(itemLists[0] ?? []).filter(isCommon), ...particular]
 }
 
-function findCommonProblems(
+/** `places` has the voters of each ballot paper, if there are several. */
+function findWeightProblem(
+  { voters }: VoterList,
+  places: Allotment['places'] | undefined,
   draft: AccompaniedDraft,
-  timeZone: string,
-  { now }: PlanContext,
-): readonly Problem[] {
-  const isKeyLate = provisionsOf(asElection(draft)).returnCodes && isSoonForReturnKey(now, draft.opensAt)
-  return compact<Problem>([
-    isMidnight(draft.closesAt, timeZone) && {
-      code: 'midnight',
-      field: ['closesAt'],
-      message: say.publish.midnight,
-    },
-    isKeyLate && {
-      code: 'return-key-late',
-      field: ['opensAt'],
-      message: say.publish.returnKey,
-      remedy: 'send-key-early',
-    },
-  ])
-}
-
-function findListProblems(
-  list: VoterList | undefined,
-  draft: AccompaniedDraft,
-  { papers, poll }: Omit<Elections, 'drafts'>,
-): readonly Problem[] {
-  if (list === undefined) return []
-  const weights = weightsOf(list.voters)
-  const allotment = papers && allot(papers.series, list)
-  const context = { scale: scaleOf(list.voters), election: asElection(draft), isDistrict: poll !== undefined }
-  const lists = allotment?.places.map((places) => itemsAt(weights, places)) ?? [weights]
+  isDistrict: boolean,
+): Problem | undefined {
+  const weights = weightsOf(voters)
+  const election = asElection(draft)
+  const lists = places?.map((indexes) => itemsAt(weights, indexes)) ?? [weights]
+  const context = { scale: scaleOf(voters), election, isDistrict }
   const [message] = collect(lists, (part) => weightWarning(part, context))
-  const code = hasUnequalWeights(list.voters) ? 'weights' : 'few-voters'
-  return [
-    ...(message
-      ? [{ code, message, isAdvisory: code !== 'weights' || countsEveryBallot(context.election) }]
-      : []),
-    ...toProblems('papers', allotment?.doubts ?? []),
-  ]
+  const code = hasUnequalWeights(voters) ? 'weights' : 'few-voters'
+  return message && { code, message, isAdvisory: code !== 'weights' || countsEveryBallot(election) }
 }
 
 async function readElections(json: unknown, context: Reading): Promise<Planned> {

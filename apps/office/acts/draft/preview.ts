@@ -42,10 +42,9 @@ export function provisionsPreview(election: WithCompanion, timeZone: string): re
 
 /** Returns the lines about the rules of the whole election. */
 export function quorumPreview(uuid: string, rules: ElectionRules | undefined): readonly string[] {
-  const isOfPoll = rules !== undefined && mayBeElectorate(uuid)
   return compact([
     ...quorumLines(rules, ENGLISH_RULES),
-    isOfPoll && 'The rules apply to the sum of all electorates.',
+    rules && mayBeElectorate(uuid) && 'The rules apply to the sum of all electorates.',
   ])
 }
 

@@ -45,8 +45,8 @@ async function importQuestion(
   const parsed = PROJECT_FILE.safeParse(isFields(source) ? source : { file: source })
   if (!parsed.success) throw new OfficeError('draft-invalid', `"projects": ${describeIssue(parsed.error)}`)
   const { file, thousands, ...options } = parsed.data
-  const wrong = (detail: string): OfficeError =>
-    new OfficeError('draft-invalid', oneLine(`${file}: ${detail}`))
+  const ofFile = (text: string): string => oneLine(`${file}: ${text}`)
+  const wrong = (detail: string): OfficeError => new OfficeError('draft-invalid', ofFile(detail))
   if ('answers' in stated || 'costs' in stated)
     throw wrong('the question takes its projects from this file; leave out "answers" and "costs"')
 
@@ -56,7 +56,7 @@ async function importQuestion(
     PROJECTS_BYTES_MAX,
     (bytes) => readProjects(bytes, { ...options, budget }),
   )
-  for (const line of [...doubts.map(textOf), ...account]) warn(oneLine(`${file}: ${line}`))
+  for (const line of [...doubts.map(textOf), ...account]) warn(ofFile(line))
 
   const costs = projects.map(({ name, cost }) => {
     const [large, small] = listAmounts(cost)
@@ -76,13 +76,14 @@ async function importQuestion(
 
   const isOwn = (category: unknown): boolean => !isFields(category) || 'projects' in category
   const written = [stated.categories ?? []].flat()
+  const own = written.filter(isOwn)
   const listed = joinCategories(projects, proposed.categories, written)
   const has = (categories: readonly unknown[], other: unknown): boolean =>
     categories.some((one) => nameKey(`${Object(one).name}`) === nameKey(`${Object(other).name}`))
   const unknown = written.find((category) => !isOwn(category) && !has(listed, category))
   if (unknown)
     throw wrong(`no project has the category "${Object(unknown).name}"; correct it, or list its "projects"`)
-  const categories = [...listed.filter((one) => !has(written.filter(isOwn), one)), ...written.filter(isOwn)]
+  const categories = [...listed.filter((one) => !has(own, one)), ...own]
 
   const replaced = [
     ...('ballot' in stated && stated.ballot !== proposed.ballot ? OF_BALLOT : []),

@@ -1,6 +1,6 @@
 /** Imports the projects of a budget from a workbook, a CSV file or a Pabulib file, which also proposes rules. */
 
-import { compact } from '../../../../core/base/lists.ts'
+import { compact, without } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
 import { say, someOf, type TranslatableMessage } from '../../base/diagnostics/message.ts'
@@ -81,8 +81,7 @@ function readPabulibProjects(text: string, budget = 0): Result<ImportedProjects,
 
   const names = all.map(({ name }) => name)
   const gone = names.filter((_, k) => withdrawn.includes(k) || rule.costs[k]! > Math.max(rule.amount, budget))
-  const keep = (named: unknown): readonly string[] =>
-    (named as string[]).filter((name) => !gone.includes(name))
+  const keep = (named: unknown): readonly string[] => without(named as string[], gone)
   const { answers: _answers, costs: _costs, publicBallots: _public, ...written } = writeBudget(rule, names)
   const groups = ((written.exclusive ?? []) as unknown[]).map(keep).filter(({ length }) => length > 1)
   const max = Math.min(choices.max, keep(names).length)
@@ -120,10 +119,10 @@ export function joinCategories(
   projects: readonly Pick<ListedProject, 'name' | 'categories'>[],
   ...sources: readonly unknown[]
 ): readonly Fields[] {
-  const [first = [], ...others] = sources.map((source) => [source ?? []].flat().filter(isFields))
+  const stated = sources.flat().filter(isFields)
   const named = groupByLabel(projects.map(({ name, categories }) => [name, categories] as const))
   return named.map((category) => {
-    const own = [first, ...others].flat().filter(({ name }) => nameKey(`${name}`) === nameKey(category.name))
+    const own = stated.filter(({ name }) => nameKey(`${name}`) === nameKey(category.name))
     return Object.assign({}, ...own, category)
   })
 }

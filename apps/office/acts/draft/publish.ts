@@ -90,8 +90,12 @@ export function planFilesOf({ record }: Member, context: PlanContext): Publicati
 export async function requireUnusedUuid(plan: PublicationPlan, session: SigningSession): Promise<void> {
   const draft = plan.content.drafts[0]!
   const { uuid } = draft
-  if (!isFields(plan.json) || plan.json.uuid !== uuid) return
-  if ((await unlessUnknown(session.client.election(uuid))) === undefined) return
+  if (
+    !isFields(plan.json) ||
+    plan.json.uuid !== uuid ||
+    !(await unlessUnknown(session.client.election(uuid)))
+  )
+    return
 
   const record = await fetchOwnRecord(session, uuid)
   const { name } = record.draft
@@ -105,23 +109,33 @@ export async function signPublication(
   plan: ApprovedPlan<PublicationPlan>,
   session: SigningSession,
 ): Promise<readonly CertifiedElection[]> {
-  const { poll } = plan
-  const { drafts } = plan.content
-  const known = await fetchKnownIds(session, plan)
+  const {
+    poll,
+    content: { drafts, exchanges },
+  } = plan
+  const { client, reporter } = session
+  const { elections, omitted } = await client.currentElections(1)
+  const known = setOf(elections, ({ uuid }) => uuid)
+  // The ledger refuses a draft with the uuid of an old election, but not a poll with that id.
+  if (poll && omitted > 0 && (await unlessUnknown(client.election(poll.id)))) known.add(poll.id)
   // Exchanges go first. A device that saw the election without them would hand in a credential that the
   // registrars can link to its voter.
-  if (plan.content.exchanges.length > 0) await publishExchanges(session, plan, known)
+  if (exchanges.length > 0) await publishExchanges(session, plan, known)
 
   const existing = drafts.filter(({ uuid }) => known.has(uuid))
   const missing = drafts.filter(({ uuid }) => !known.has(uuid))
   for (const draft of existing) requireSameDraft(await fetchOwnRecord(session, draft.uuid), draft, plan)
   if (poll && known.has(poll.id)) await requireOwnId(session, poll.id)
 
-  const final: CertifiedElection[] = []
-  for (const draft of existing) final.push(await sendFiles(session, draft))
-  for (const { uuid } of missing) session.reporter.progress(`drafting election ${uuid}`)
+  const final = await Array.fromAsync(existing, (draft) => sendFiles(session, draft))
+  for (const { uuid } of missing) reporter.progress(`drafting election ${uuid}`)
   if (missing.length > 0) final.push(...(await sendDrafts(session, missing)))
-  if (poll) await requireWholePoll(session, poll.id, drafts.length)
+  if (!poll) return final
+
+  const { id } = poll
+  await requireOwnId(session, id)
+  const count = (await client.group(id)).members.length
+  if (count !== drafts.length) throw new Refusal('refused', t.partial({ id, count, all: drafts.length }))
   return final
 }
 
@@ -134,15 +148,6 @@ export async function storeTranslations(
   for (const [i, file] of (papers?.files ?? [json]).entries())
     if (readDescription(content.drafts[i]!.description).file) paths.push(await saveTranslations(file, home))
   return compact(paths)
-}
-
-/** Returns the uuids that need not be sent again. */
-async function fetchKnownIds({ client }: SigningSession, { poll }: PublicationPlan): Promise<Set<string>> {
-  const { elections, omitted } = await client.currentElections(1)
-  const known = setOf(elections, ({ uuid }) => uuid)
-  // The ledger refuses a draft with the uuid of an old election, but not a poll with that id.
-  if (poll && omitted > 0 && (await unlessUnknown(client.election(poll.id)))) known.add(poll.id)
-  return known
 }
 
 async function publishExchanges(
@@ -162,8 +167,7 @@ async function publishExchanges(
   const missing = planned.filter(({ uuid }) => !known.has(uuid))
   const existing = planned.length - missing.length
   const whose = poll ? `${drafts.length} elections` : `election ${drafts[0]!.uuid}`
-  const verb = existing === 1 ? 'is' : 'are'
-  const others = existing === 0 ? '' : `; ${existing} ${verb} there already`
+  const others = existing ? `; ${existing} ${existing === 1 ? 'is' : 'are'} there already` : ''
   session.reporter.progress(`drafting ${count(missing.length, 'exchange')} for ${whose}${others}`)
   await sendDrafts(session, missing)
 }
@@ -200,13 +204,12 @@ function requireSameExchange(record: ElectionRecord, exchange: ElectionDraft, el
       ? undefined
       : 'voters') ??
     (opensAt === exchange.opensAt && closesAt === exchange.closesAt ? undefined : 'times')
-  if (fault === undefined) return
-
-  throw new Refusal(
-    'election-exists',
-    t.otherExchange({ exchange: exchange.uuid, uuid: election.uuid, cause: fault }),
-    'other-uuid',
-  )
+  if (fault)
+    throw new Refusal(
+      'election-exists',
+      t.otherExchange({ exchange: exchange.uuid, uuid: election.uuid, cause: fault }),
+      'other-uuid',
+    )
 }
 
 /** Fails if an election already has the poll's id. */
@@ -215,10 +218,4 @@ async function requireOwnId(session: SigningSession, id: string): Promise<void> 
   if (!(await asResult(client.election(id))).ok || (await fetchModel(client, id)).addsUp) return
   const { name } = (await fetchOwnRecord(session, id)).draft
   throw new Refusal('election-exists', t.pollId({ name }))
-}
-
-async function requireWholePoll(session: SigningSession, id: string, size: number): Promise<void> {
-  await requireOwnId(session, id)
-  const { length } = (await session.client.group(id)).members
-  if (length !== size) throw new Refusal('refused', t.partial({ id, count: length, all: size }))
 }

@@ -5,7 +5,6 @@ import type { CertifiedElection } from '../../../../client/types.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { indexBy } from '../../../../core/base/collections.ts'
 import { includesAny } from '../../../../core/base/lists.ts'
-import { type CodedError, type Result, refuse } from '../../../../core/base/result.ts'
 import { findFile, piecesOf } from '../../../../core/election/files/pieces.ts'
 import { filesOf } from '../../../../core/election/rules/appearance.ts'
 import { PIECE_BYTES } from '../../../../core/election/rules/limits.ts'
@@ -18,9 +17,8 @@ import { transactionId } from '../../../../core/ledger/transactions/transaction-
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { ignoring, isFailure, orFail } from '../../base/error.ts'
+import { ignoring, isFailure, toError } from '../../base/error.ts'
 import { PIECES_AT_ONCE } from '../../importing/drafts/appearance/limits.ts'
-import type { NetworkConnection } from '../../network/connection.ts'
 import { type MemberOrRecord, toRecord } from '../../network/queries/records.ts'
 import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
@@ -52,43 +50,29 @@ async function sendTogether(
   session: SigningSession,
   drafts: readonly AccompaniedDraft[],
 ): Promise<readonly CertifiedElection[]> {
-  const signed = drafts.map(
-    (draft) => signAs(session, draftBody(draft, session.key.publicKey)) as SignedDraft,
-  )
+  const { client, key } = session
+  const requireOwn = (record: ElectionRecord): void => {
+    if (!equalBytes(record.administrator, key.publicKey)) throw idTaken(record)
+  }
+  const signed = drafts.map((draft) => signAs(session, draftBody(draft, key.publicKey)) as SignedDraft)
   await send(session, signed).catch(async (error: unknown) => {
-    if (isFailure(error, 'election-exists')) await requireUntaken(session, signed)
+    for (const { uuid } of isFailure(error, 'election-exists') ? drafts : []) {
+      const read = await asResult(client.election(uuid))
+      if (read.ok) requireOwn(read.value.record)
+    }
     throw error
   })
 
-  const final: CertifiedElection[] = []
-  for (const sent of signed) {
+  return Array.fromAsync(signed, async (sent) => {
     const election = await awaitElection(session, sent.draft.uuid)
-    requireOwn(election.record, sent)
-    requireUncancelled(election.record)
-    final.push(election)
-  }
-  return final
-}
-
-/** Fails if another administrator has an election under the uuid of one of these drafts. */
-async function requireUntaken({ client }: NetworkConnection, drafts: readonly SignedDraft[]): Promise<void> {
-  for (const sent of drafts) {
-    const read = await asResult(client.election(sent.draft.uuid))
-    if (read.ok && !equalBytes(read.value.record.administrator, sent.administrator))
-      throw idTaken(read.value.record)
-  }
-}
-
-/**
- * Fails unless the ledger's record contains the draft that was sent. Another draft with the same uuid might
- * have reached the ledger first.
- */
-function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
-  const { draft, administrator } = record
-  if (equalBytes(transactionId({ ...sent, draft, administrator }), transactionId(sent))) return
-  if (equalBytes(administrator, sent.administrator))
-    throw new Refusal('election-exists', t.twice({ uuid: draft.uuid }))
-  throw idTaken(record)
+    const { record } = election
+    requireOwn(record)
+    // Another draft with the same uuid might have reached the ledger first.
+    if (!equalBytes(transactionId({ ...sent, draft: record.draft }), transactionId(sent)))
+      throw new Refusal('election-exists', t.twice({ uuid: record.draft.uuid }))
+    requireUncancelled(record)
+    return election
+  })
 }
 
 /** Fails if an earlier run of the command has drafted this election, and it was cancelled since. */
@@ -109,8 +93,16 @@ export async function sendFiles(
   { uuid, files = [] }: AccompaniedDraft,
 ): Promise<CertifiedElection> {
   const { key, reporter } = session
-  const waitFor = async (isDone?: (record: ElectionRecord) => boolean): Promise<CertifiedElection> =>
-    orFail(withAdvice(await asResult(awaitElection(session, uuid, isDone))))
+  const waitFor = async (isDone?: (record: ElectionRecord) => boolean): Promise<CertifiedElection> => {
+    const read = await asResult(awaitElection(session, uuid, isDone))
+    if (read.ok) return read.value
+    const { code, detail } = read.error
+    throw toError(
+      code === 'not-final-in-time'
+        ? { code, detail: `${detail}. Publish the same draft again to send its other files` }
+        : read.error,
+    )
+  }
 
   let read = await waitFor()
   if (missingPieces(read.record) === 0) return read
@@ -137,7 +129,7 @@ export async function sendFiles(
     })
     for (const [name, index] of batch) {
       const content = contents.get(name)
-      if (content === undefined) throw new Refusal('files-missing', t.otherFiles({ uuid }))
+      if (!content) throw new Refusal('files-missing', t.otherFiles({ uuid }))
       const body = { kind: 'filePiece', uuid, administrator: key.publicKey, index, content } as const
       // An interrupted run can have sent the piece. The record shows whether that is true.
       await send(session, [signAs(session, body)]).catch(ignoring('piece-exists'))
@@ -146,9 +138,4 @@ export async function sendFiles(
     read = await waitFor((record) => !includesAny(batch, lackedBy(record)))
   }
   return read
-}
-
-function withAdvice<T>(read: Result<T, CodedError>): Result<T, CodedError> {
-  if (read.ok || read.error.code !== 'not-final-in-time') return read
-  return refuse(read.error.code, `${read.error.detail}. Publish the same draft again to send its other files`)
 }

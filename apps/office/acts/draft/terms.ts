@@ -32,6 +32,7 @@ import { mayBeElectorate } from '../../base/group-rules.ts'
 import { VOTING_FAIR_MS } from '../../base/limits.ts'
 import { fetchPublished } from '../../importing/drafts/appearance/published.ts'
 import { keepDaysOf } from '../../importing/drafts/provisions.ts'
+import { draftNames } from '../../network/queries/records.ts'
 import { type Part, type Text, type ViewLocale, wordText, zoneOfElection } from '../view.ts'
 import type { ShownBallot } from './ballot.ts'
 import { byElectorate } from './plan.ts'
@@ -65,18 +66,23 @@ export function timeWriter(election: WithCompanion, locale: ViewLocale): (ms: nu
   return (ms) => locale.format.timeWithZone(ms, zone)
 }
 
-/** Words each election. A line that not all of them share gets the name of its election. */
+/** Words each election, and joins the lines. */
 function wordEach<T extends Terms>(
   elections: readonly T[],
   locale: ViewLocale,
   word: (terms: T) => readonly (string | false | undefined)[],
 ): readonly string[] {
   const lines = elections.map((terms) => word(terms).flatMap((line) => line || []))
-  return byElectorate(namesIn(elections), lines, String, (line, name) => `${locale.name(name)}: ${line}`)
+  return joinByName(draftNames(elections.map(({ election }) => election)), lines, locale)
 }
 
-function namesIn(elections: readonly Terms[]): readonly string[] {
-  return elections.map(({ election }) => election.draft.name)
+/** Joins the lines of several elections. A line that not all of them share gets the name of its election. */
+export function joinByName(
+  names: readonly string[] | undefined,
+  lines: readonly (readonly string[])[],
+  locale: ViewLocale,
+): readonly string[] {
+  return byElectorate(names, lines, String, (line, name) => `${locale.name(name)}: ${line}`)
 }
 
 /** Shows the times, and each power of the registrars in one line. They follow the facts of `first`. */
@@ -86,7 +92,7 @@ export function viewPowers(
 ): Part {
   return ({ terms: t }, locale) => {
     const facts = byElectorate(
-      namesIn(elections),
+      elections.map(({ election }) => election.draft.name),
       elections.map((terms) => listFacts(terms, locale)),
       (fact) => JSON.stringify(fact),
       ([label, value], name): Fact => [`${locale.name(name)}: ${label}`, value],
@@ -114,18 +120,20 @@ export function viewPowers(
 
 function listFacts({ election, custody, hasNoDeadline }: Terms, locale: ViewLocale): readonly Fact[] {
   const { terms: t, disposal } = locale.office
-  const days = keepDaysOf(provisionsOf(election))
+  const provisions = provisionsOf(election)
+  const days = keepDaysOf(provisions)
   const { duration, names } = locale.format
   const time = timeWriter(election, locale)
   const { opensAt, closesAt, registrarThreshold, registrars } = election.draft
-  const { closing, spares, paper, release, reconcile, leastBallots } = provisionsOf(election)
+  const { closing, spares, paper, release, reconcile, leastBallots } = provisions
   const { earliest = closesAt, latest = closesAt, reopenMs = 0, leastVoters = 0 } = closing ?? {}
   const isMeeting = isRoster(election)
-  const awaitsRoll = !('roll' in election && election.roll) && !provisionsOf(election).opensByHand
+  const awaitsRoll = !('roll' in election && election.roll) && !provisions.opensByHand
+  const end = closingOf(election)
 
   return compact<Fact>([
     [t.opens, awaitsRoll ? `${time(opensAt)} · ${t.signBefore}` : time(opensAt)],
-    [t.closes, `${time(closingOf(election))} · ${duration(closingOf(election) - opensAt)}`],
+    [t.closes, `${time(end)} · ${duration(end - opensAt)}`],
     latest > closesAt && [t.latest, time(latest)],
     earliest < closesAt &&
       !isMeeting && [t.earliest, `${time(earliest)} · ${t.leastBallots}: ${leastVoters}`],
@@ -177,7 +185,7 @@ export function viewBackground(elections: readonly Terms[], more?: Part): Part {
 
 function listFinerRules(
   election: WithCompanion,
-  { office, changes, format }: ViewLocale,
+  { office: { terms }, changes, format }: ViewLocale,
 ): readonly (string | false | undefined)[] {
   const t = changes.provisions
   const { draft } = election
@@ -192,16 +200,16 @@ function listFinerRules(
   const isShortened = !isShort(draft) && closing && isShort({ ...draft, closesAt: closing.earliest })
 
   return [
-    opensByHand ? t.opensByHand : isShortened && office.terms.shortened,
+    opensByHand ? t.opensByHand : isShortened && terms.shortened,
     returnCodes && t.returnCodes,
     reconcile && t.reconcile,
     !release &&
       releaseMs !== undefined &&
       t.longestWait({ duration: format.duration(maxCountWaitMs(election)) }),
     countMs !== undefined && t.longestCount({ duration: format.duration(countMs) }),
-    isCompulsory && office.terms.noAbstention,
-    rules.some(mayExceedBudget) && office.terms.overBudget,
-    rules.some((rule) => 'ballot' in rule && rule.ballot.kind === 'points') && office.terms.pointSums,
-    shownDraft(election).questions.some(isNumbers) && !exchangeIn(draft.questions) && office.terms.rankings,
+    isCompulsory && terms.noAbstention,
+    rules.some(mayExceedBudget) && terms.overBudget,
+    rules.some((rule) => 'ballot' in rule && rule.ballot.kind === 'points') && terms.pointSums,
+    shownDraft(election).questions.some(isNumbers) && !exchangeIn(draft.questions) && terms.rankings,
   ]
 }

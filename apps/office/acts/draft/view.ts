@@ -17,10 +17,10 @@ import { isWholeResult } from '../../register/codes/weight-report.ts'
 import { joinTexts, type Part, type UnreportedAct, type View } from '../view.ts'
 import { viewBallots } from './ballot.ts'
 import { viewDifferences } from './differences.ts'
-import { byElectorate, type PublicationPlan } from './plan.ts'
+import type { PublicationPlan } from './plan.ts'
 import { asElection } from './preview.ts'
 import { signPublication } from './publish.ts'
-import { type Terms, timeWriter, viewBackground, viewPowers } from './terms.ts'
+import { joinByName, type Terms, timeWriter, viewBackground, viewPowers } from './terms.ts'
 
 export const PUBLICATION: UnreportedAct<PublicationPlan> = { view: viewPublication, sign: signPublication }
 
@@ -45,11 +45,11 @@ export function plannedRecords({
 function viewPublication(plan: PublicationPlan): View {
   const t = say.publication
   const { poll, original } = plan
-  const first = plannedRecords(plan)[0]!
+
   return {
     title: t.title,
     action: poll ? t.publishPoll({ count: poll.names.length }) : plan.motions ? t.publishMeeting : t.publish,
-    parts: [viewDrafts(plan), original && viewDifferences([original], [first])],
+    parts: [viewDrafts(plan), original && viewDifferences([original], plannedRecords(plan).slice(0, 1))],
     details: viewDraftsBackground(plan),
   }
 }
@@ -76,8 +76,7 @@ function listTerms(plan: PublicationPlan): readonly Terms[] {
 
 export function viewDraftsBackground(plan: PublicationPlan): Part {
   const terms = listTerms(plan)
-  const hasSum = plan.poll !== undefined && companionOf(terms[0]!.election).rules !== undefined
-  return viewBackground(terms, hasSum && say.terms.rulesOfSum)
+  return viewBackground(terms, plan.poll && companionOf(terms[0]!.election).rules && say.terms.rulesOfSum)
 }
 
 /** Shows the ballots, and then the terms, so that no long text pushes the times away. */
@@ -89,12 +88,12 @@ export function viewDrafts(plan: PublicationPlan): Part {
   const makers = unique(collect(terms, ({ custody }) => custody.maker))
   // The electorates of a poll share their ballot, which has the poll's name.
   const name = poll && isFields(json) ? String(json.name) : first.election.draft.name
-  const ballot = { ...first, election: { ...first.election, draft: { ...first.election.draft, name } } }
+  const ballot = { ...first, election: asElection({ ...plan.content.drafts[0]!, name }) }
 
   return [
     viewBallots(papers ? terms : [ballot], papers?.series),
     viewPowers(terms, [
-      poll !== undefined && [t.groups, joinTexts(poll.names, ', ')],
+      !!poll && [t.groups, joinTexts(poll.names, ', ')],
       makers.length > 0 && !motions && [t.maker, joinTexts(makers, ', ')],
       paperPlace !== undefined && [t.paperPlace, paperPlace],
       voters !== undefined && [say.terms.voters, `${voters}`],
@@ -109,8 +108,8 @@ export function viewDrafts(plan: PublicationPlan): Part {
 }
 
 /** Whether a result will have parts, of which the small ones stay sealed. */
-export function canSealParts({ content, poll }: PublicationPlan): boolean {
-  return !countsAll({ content }) && !isWholeResult(asElection(content.drafts[0]!), poll !== undefined)
+export function canSealParts(plan: PublicationPlan): boolean {
+  return !countsAll(plan) && !isWholeResult(asElection(plan.content.drafts[0]!), !!plan.poll)
 }
 
 /** Whether the drafts ask for the count of every ballot, however few there are. */
@@ -141,7 +140,7 @@ function viewEnrolment(plan: PublicationPlan, { election }: Terms): Part {
       first && t.exchange({ from: time(first.opensAt), to: time(first.closesAt) }),
       reserve && t.reserve({ time: time(reserve.opensAt) }),
       first && t.roll({ time: time(opensAt) }),
-      ...byElectorate(poll?.names, sizes, String, (line, name) => `${locale.name(name)}: ${line}`),
+      ...joinByName(poll?.names, sizes, locale),
       first && poll && sizes.every(({ length }) => length === 1) && t.oneVoteEach,
       !first && t.whoSees,
     ])

@@ -52,9 +52,14 @@ export function namesakeWarnings(namesakes: readonly ElectionSummary[], draft: E
   const namesake = twin ?? namesakes[0]
   if (namesake === undefined) return []
 
-  const advice = `the other election is ${namesake.uuid}`
-  if (twin) return [{ code: 'drafted-twice', message: say.publish.draftedTwice, advice }]
-  return [{ code: 'same-name', message: say.publish.sameName, advice }]
+  const problem = twin
+    ? { code: 'drafted-twice', message: say.publish.draftedTwice }
+    : { code: 'same-name', message: say.publish.sameName }
+  return [{ ...problem, advice: `the other election is ${namesake.uuid}` }]
+}
+
+export function hasSecondRegistrar({ registrars }: Genesis): boolean {
+  return registrars.length - countWhere(registrars, isVacancy) > 1
 }
 
 /** Warns of electorates that one registrar would run alone, although the network has a second. */
@@ -64,8 +69,7 @@ export function signerWarnings(
   genesis: Genesis,
 ): Problem[] {
   const names = electorates.filter((_, i) => drafts[i]?.registrarThreshold === 1)
-  if (names.length === 0 || countWhere(genesis.registrars, (registrar) => !isVacancy(registrar)) < 2)
-    return []
+  if (names.length === 0 || !hasSecondRegistrar(genesis)) return []
   return [{ code: 'group-alone', message: (t) => t.draft['group-alone']({ name: someOf(t, names, String) }) }]
 }
 
@@ -82,11 +86,10 @@ export function seatWarnings(draft: AccompaniedDraft): Problem[] {
 /** Returns one warning with a sentence for each doubt about the times, the most serious first. */
 export function timeWarnings(
   { json, schedules = [] }: { readonly json?: unknown; readonly schedules?: readonly ExchangePlan[] },
-  draft: ElectionDraft,
+  { opensAt, closesAt }: ElectionDraft,
   timeZone: string,
   now: number,
 ): Problem[] {
-  const { opensAt, closesAt } = draft
   const enrols = isFields(json) && !hasCodes(json)
   // The plan has problems of their own for an early exchange, and for an end at midnight.
   const hasEarlyExchange = schedules.some(({ first }) => isKeyGapLong(first.opensAt, opensAt))
@@ -147,10 +150,8 @@ export function budgetWarnings(draft: AccompaniedDraft): Problem[] {
     const rule = rulesIn(draft)?.questions[i]
     if (rule?.kind !== 'budget') return []
 
-    const limitsOf = (project: number) => [
-      rule,
-      ...(rule.categories ?? []).filter((c) => c.projects.includes(project)),
-    ]
+    const { categories = [], costs, poolLeftover } = rule
+    const limitsOf = (k: number) => [rule, ...categories.filter(({ projects }) => projects.includes(k))]
     const warn = (
       code: 'out-of-reach' | 'over-category',
       isTooCostly: (cost: number, project: number) => boolean,
@@ -158,12 +159,12 @@ export function budgetWarnings(draft: AccompaniedDraft): Problem[] {
     ): Problem[] => {
       const names = shownAnswers(asked, rule)
         .flat()
-        .filter((_, k) => isTooCostly(rule.costs[k]!, k))
+        .filter((_, k) => isTooCostly(costs[k]!, k))
       if (names.length === 0) return []
       return [{ code, message: (t) => t.draft[code]({ name, names: someOf(t, names, String) }) }]
     }
     // The money that other categories leave can still fund such a project.
-    const capped = rule.poolLeftover ? [] : (rule.categories ?? [])
+    const capped = poolLeftover ? [] : categories
     return [
       ...warn('out-of-reach', (cost, k) =>
         limitsOf(k).some(({ spending }) => cost > (spending?.max ?? cost)),

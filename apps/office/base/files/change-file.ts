@@ -64,8 +64,11 @@ export function inTurn<T>(path: string, work: () => Promise<T>): Promise<T> {
  * Replaces a file atomically and durably with the result of `change`, and creates its directory if necessary.
  * No other call of this function replaces the file in between. Fails with `busy` if the turn never comes.
  */
-export function changeFile(path: string, change: FileChange, options: ChangeOptions = {}): Promise<void> {
-  const { mode = 0o600, waitMs = FILE_BUSY_MS } = options
+export function changeFile(
+  path: string,
+  change: FileChange,
+  { mode = 0o600, waitMs = FILE_BUSY_MS }: ChangeOptions = {},
+): Promise<void> {
   // The changes of one process keep their order, and need not poll.
   return inTurn(path, async () => {
     if (!(await pathExists(dirname(path)))) {
@@ -130,8 +133,10 @@ async function waitForClaims(path: string, deadline: number): Promise<void> {
 
     const now = performance.now()
     for (const name of claims) {
-      const since = firstSeen.getOrInsert(name, now)
-      if (now - since > leaseOf(name)) await unlink(join(dirname(path), name)).catch(ignoreError)
+      const doublings = Number.parseInt(name.split('-')[1]!, 16)
+      const lease = CLAIM_LEASE_MS * 2 ** Math.min(doublings, MAX_LEASE_DOUBLINGS)
+      if (now - firstSeen.getOrInsert(name, now) > lease)
+        await unlink(join(dirname(path), name)).catch(ignoreError)
     }
   }
   throw new Refusal('busy', say.register.fileBusy({ path }))
@@ -151,9 +156,4 @@ async function readClaims(path: string): Promise<readonly string[]> {
 /** Returns the start of the names of a file's claims. Windows and macOS take several spellings for one file. */
 function prefixOf(path: string): string {
   return `.${sha256Hex(basename(path).normalize().toLowerCase()).slice(0, 8)}-`
-}
-
-function leaseOf(claim: string): number {
-  const doublings = Number.parseInt(claim.split('-')[1] ?? '', 16)
-  return CLAIM_LEASE_MS * 2 ** Math.min(doublings, MAX_LEASE_DOUBLINGS)
 }

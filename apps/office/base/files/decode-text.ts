@@ -5,7 +5,7 @@
 
 import iconv from 'iconv-lite'
 import { detectAll } from 'jschardet'
-import { countDistinct } from '../../../../core/base/lists.ts'
+import { countDistinct, sortBy, sortNumbers } from '../../../../core/base/lists.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
 import { unicodeText, withPlainLineEnds } from '../../../../core/base/unicode.ts'
 import { say, type TranslatableMessage } from '../diagnostics/message.ts'
@@ -39,18 +39,22 @@ const EXAMPLES_MAX = 3
 /** Decodes a text in the given encoding. Without one, refuses a text whose encoding is unclear. */
 export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<DecodedText, TextRejection> {
   const binary = detectBinaryKind(bytes)
-  if (binary !== undefined) return refusal('file-unreadable', binaryMessage(binary, say.lists.notText))
+  if (binary) return refusal('file-unreadable', binaryMessage(binary, say.lists.notText))
   if (isTooDeep(bytes)) return refusal('file-unreadable', say.files.deep({ max: JSON_DEPTH_MAX }))
   if (encoding !== undefined) return decodeAs(bytes, encoding.toLowerCase())
 
   const unicode = unicodeText(bytes)
-  if (unicode !== undefined) return refuseGarbled({ ...unicode, text: unicode.text.replaceAll('\0', '') })
+  if (unicode) return refuseGarbled({ ...unicode, text: unicode.text.replaceAll('\0', '') })
 
   const [best] = guessCodePages(bytes)
-  if (best === undefined || best.confidence < CONFIDENCE_MIN || !WINDOWS_PAGES.includes(best.encoding))
-    return refuseUnclear(bytes)
-  const decoded = decodeAs(bytes, best.encoding)
-  return decoded.ok ? refuseGarbled(decoded.value) : refuseUnclear(bytes)
+  const isLikely = best && best.confidence >= CONFIDENCE_MIN && WINDOWS_PAGES.includes(best.encoding)
+  const decoded = isLikely ? decodeAs(bytes, best.encoding) : undefined
+  if (decoded?.ok) return refuseGarbled(decoded.value)
+
+  const spellings = listSpellings(bytes).slice(0, EXAMPLES_MAX)
+  return ambiguousListError('file-unreadable', 'encoding', say.lists.unclearEncoding, 'choose-encoding', {
+    spellings,
+  })
 }
 
 /** Maximum depth of a file of JSON. `JSON.parse` has no limit, and needs gigabytes for a large file of brackets. */
@@ -84,15 +88,15 @@ export function offerEncoding(bytes: Uint8Array): string | undefined {
 
 /** Whether a file is a text in a code page, unlike a workbook or a text in Unicode. */
 export function hasCodePage(bytes: Uint8Array): boolean {
-  return detectBinaryKind(bytes) === undefined && unicodeText(bytes) === undefined
+  return !detectBinaryKind(bytes) && !unicodeText(bytes)
 }
 
 function guessCodePages(bytes: Uint8Array): readonly { encoding: string; confidence: number }[] {
   return detectAll(bytes, { detectEncodings: CODE_PAGES, minimumThreshold: 0 }).flatMap(
-    ({ encoding, confidence }) =>
-      encoding === null
-        ? []
-        : { encoding: OWN_NAMES[encoding.toLowerCase()] ?? encoding.toLowerCase(), confidence },
+    ({ encoding, confidence }) => {
+      const name = encoding?.toLowerCase()
+      return name ? { encoding: OWN_NAMES[name] ?? name, confidence } : []
+    },
   )
 }
 
@@ -143,16 +147,14 @@ export function listSpellings(bytes: Uint8Array): readonly Spelling[] {
     const decoded = decodeAs(sample, encoding)
     if (!decoded.ok) continue
     const place = likeliest.indexOf(encoding)
-    const same = readings.get(decoded.value.text)
-    readings.set(decoded.value.text, {
-      encoding: same?.encoding ?? encoding,
-      place: Math.min(place, same?.place ?? place),
-    })
+    const reading = readings.getOrInsert(decoded.value.text, { encoding, place })
+    reading.place = Math.min(place, reading.place)
   }
 
-  const all = [...readings]
-    .sort(([, a], [, b]) => a.place - b.place)
-    .map(([text, { encoding }]) => ({ encoding, cells: text.split('\n').map(shorten) }))
+  const all = sortBy(readings, ([, { place }]) => place).map(([text, { encoding }]) => ({
+    encoding,
+    cells: text.split('\n').map(shorten),
+  }))
   // The likeliest readings must differ in sight, and as many of the others as possible.
   const shown = chooseCells(all[0]?.cells.length ?? 0, (indexes) => {
     const countLooks = (some: readonly Spelling[]): number =>
@@ -171,7 +173,7 @@ function chooseCells(count: number, score: (indexes: readonly number[]) => numbe
       const points = score([...chosen, i])
       if (points > most) [best, most] = [[...chosen, i], points]
     }
-  return best.toSorted((a, b) => a - b)
+  return sortNumbers(best)
 }
 
 /** Counts the different characters that depend on the encoding. */
@@ -191,13 +193,6 @@ const EXAMPLE_LENGTH_MAX = 60
 
 function isAffected(cell: string): boolean {
   return /[^\0-\x7f]/.test(cell)
-}
-
-function refuseUnclear(bytes: Uint8Array): Result<never, TextRejection> {
-  const spellings = listSpellings(bytes).slice(0, EXAMPLES_MAX)
-  return ambiguousListError('file-unreadable', 'encoding', say.lists.unclearEncoding, 'choose-encoding', {
-    spellings,
-  })
 }
 
 /** Names an encoding for a preview, with the cells that show most of the letters that depend on it. */
@@ -267,8 +262,7 @@ function refuseGarbled(decoded: DecodedText): Result<DecodedText, TextRejection>
     /[ÂÃÄÅÎÏÐÑ](?![\u00a0»«“”‘’…–—])[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]|(?<!\p{Lu})[ÂÃ]\u00a0|[ãäåæçèé](?![\u00a0»«“”‘’…–—]{2})[\u0080-\u00bf‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ]{2}/u.exec(
       text,
     )
-  if (twice === null) return ok(decoded)
-  return refuseCell(text, twice.index, say.lists.garbled)
+  return twice ? refuseCell(text, twice.index, say.lists.garbled) : ok(decoded)
 }
 
 /** Refuses a text, and quotes the cell around a position in it. */

@@ -99,9 +99,8 @@ async function* encrypt(kind: SecretKind, key: Uint8Array, chunks: FileChunks): 
 /** Returns the content of the bytes that were read from `path`. */
 export function decryptStored(path: string, stored: Uint8Array): Uint8Array {
   const kind = kindIn(stored)
-  if (kind === undefined) return stored
-  const plain = decrypt(kind, requireKey(path, kind), stored)
-  if (plain !== undefined) return plain
+  const plain = kind ? decrypt(kind, requireKey(path, kind), stored) : stored
+  if (plain) return plain
   throw new Refusal('desk-damaged', say.files.foreign({ path }), 'restore-folder')
 }
 
@@ -132,7 +131,7 @@ function decrypt(kind: SecretKind, key: Uint8Array, stored: Uint8Array): Uint8Ar
 /** Throws a {@link LockedError} if reading the file would. */
 export async function requireUnlocked(path: string): Promise<void> {
   const kind = mountOf(path) && (await loadKind(path))
-  if (kind !== undefined) requireKey(path, kind)
+  if (kind) requireKey(path, kind)
 }
 
 /** Returns the kind that a file is stored as; undefined if it is plain or missing. */

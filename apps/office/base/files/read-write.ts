@@ -29,38 +29,33 @@ export async function readInput(
   bytesMax: number,
   allocate: (bytes: number) => Uint8Array = (bytes) => new Uint8Array(bytes),
 ): Promise<Uint8Array> {
-  return decryptStored(path, await readStored(path, bytesMax, allocate))
-}
-
-async function readStored(
-  path: string,
-  bytesMax: number,
-  allocate: (bytes: number) => Uint8Array,
-): Promise<Uint8Array> {
   await using file = await accessNamedPath(path, () => open(path, 'r')).catch((error: unknown) => {
     throw unreadable(path, error)
   })
-  try {
-    const about = await file.stat()
-    if (about.size > bytesMax) throw tooLarge(path, bytesMax)
-    if (about.isFile() && about.size > 0) return await readWhole(file, allocate(about.size))
-    // A pipe or device has no size, so it is read to its end or to the limit.
-    const bytes = await readAtMost(file.createReadStream({ autoClose: false }), bytesMax)
-    if (bytes === undefined) throw tooLarge(path, bytesMax)
-    return bytes
-  } catch (error) {
+  const stored = await readOpened(file, bytesMax, allocate).catch((error: unknown) => {
     throw isFailure(error) ? error : unreadable(path, error)
-  }
+  })
+  if (stored) return decryptStored(path, stored)
+  throw new Refusal('file-too-large', say.files.tooLarge({ path, bytes: `${bytesMax}` }))
 }
 
-/**
- * Reads a file straight into `bytes`, which avoids the copy that `readFile` makes. The result is shorter than
- * `bytes` if the file has shrunk.
- */
-async function readWhole(file: FileHandle, bytes: Uint8Array): Promise<Uint8Array> {
+/** Reads a file straight into its buffer, which avoids the copy that `readFile` makes; undefined if it is too large. */
+async function readOpened(
+  file: FileHandle,
+  bytesMax: number,
+  allocate: (bytes: number) => Uint8Array,
+): Promise<Uint8Array | undefined> {
+  const about = await file.stat()
+  if (about.size > bytesMax) return undefined
+  // A pipe or device has no size, so it is read to its end or to the limit.
+  if (!about.isFile() || about.size === 0)
+    return readAtMost(file.createReadStream({ autoClose: false }), bytesMax)
+
+  const bytes = allocate(about.size)
   let length = 0
   while (length < bytes.length) {
     const { bytesRead } = await file.read(bytes, length, bytes.length - length)
+    // The file has shrunk.
     if (bytesRead === 0) break
     length += bytesRead
   }
@@ -167,7 +162,7 @@ export async function writeStacks(
   const count = Math.max(1, Math.ceil(pages / most))
   const { dir, name, ext } = parse(out)
   const numbered = (i: number): string => join(dir, `${name}-${String(i + 1).padStart(3, '0')}${ext}`)
-  const files = count === 1 ? [out] : tabulate(count, (i) => numbered(i))
+  const files = count === 1 ? [out] : tabulate(count, numbered)
   for (const file of files) await requireFree(file)
 
   const written: string[] = []
@@ -183,24 +178,13 @@ export async function writeStacks(
   return files
 }
 
-function tooLarge(path: string, bytesMax: number): Refusal {
-  return new Refusal('file-too-large', say.files.tooLarge({ path, bytes: `${bytesMax}` }))
-}
-
 export function unreadable(path: string, error: unknown): Refusal {
-  switch (codeOf(error)) {
-    case 'ENOENT':
-    case 'ENOTDIR':
-      return new Refusal('file-not-found', say.files.missing({ path }), 'restore-file')
-    case 'EISDIR':
-      return new Refusal('file-unreadable', say.files.directory({ path }))
-    case 'EACCES':
-      return new Refusal('file-unreadable', say.files.forbidden({ path }))
-    default:
-      return new Refusal('file-unreadable', say.files.unreadable({ path, cause: codeOf(error) })).causedBy(
-        error,
-      )
-  }
+  const cause = codeOf(error)
+  if (cause === 'ENOENT' || cause === 'ENOTDIR')
+    return new Refusal('file-not-found', say.files.missing({ path }), 'restore-file')
+  if (cause === 'EISDIR' || cause === 'EACCES')
+    return new Refusal('file-unreadable', say.files[cause === 'EISDIR' ? 'directory' : 'forbidden']({ path }))
+  return new Refusal('file-unreadable', say.files.unreadable({ path, cause })).causedBy(error)
 }
 
 /** Returns an error handler that throws a refusal that says why `path` cannot be written. */

@@ -78,11 +78,9 @@ export async function encodeWorkbook(
   return new Uint8Array(await writeExcelFile(sheets).toArrayBuffer())
 }
 
-function typedCells({ cells, isBold = false }: SheetRow): Row {
-  const style = isBold ? ({ fontWeight: 'bold' } as const) : {}
-  return cells.map((value) =>
-    typeof value === 'number' ? { value, type: Number, ...style } : { value, type: String, ...style },
-  )
+function typedCells({ cells, isBold }: SheetRow): Row {
+  const style = isBold && ({ fontWeight: 'bold' } as const)
+  return cells.map((value) => ({ value, type: typeof value === 'number' ? Number : String, ...style }))
 }
 
 function measureColumns(rows: readonly SheetRow[]): { width: number }[] {

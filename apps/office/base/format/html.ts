@@ -56,7 +56,7 @@ export function userText(text: string): Html {
 }
 
 export function listed(names: readonly string[]): Html {
-  return html`${names.map((name, i) => html`${i > 0 ? ', ' : ''}${userText(name)}`)}`
+  return html`${names.map((name, i) => [i > 0 ? ', ' : '', userText(name)])}`
 }
 
 export interface HtmlHead {
@@ -71,23 +71,16 @@ export interface HtmlHead {
 }
 
 export function pageHead({ language, direction, title, style, hasPictures }: HtmlHead): Html {
+  // The page can load, send and run nothing but its own style sheet, which the policy identifies by its hash.
+  const policy = `default-src 'none'; style-src 'sha256-${toBase64(sha256(style))}='; base-uri 'none'; form-action 'none'`
   return html`<!DOCTYPE html>
 <html lang="${language}" dir="${direction}">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${buildPolicy(style)}${hasPictures ? '; img-src data:' : ''}">
+<meta http-equiv="Content-Security-Policy" content="${policy}${hasPictures ? '; img-src data:' : ''}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="referrer" content="no-referrer">
 <title>${title}</title>
 <style>${new Html(style)}</style>
 </head>`
-}
-
-/**
- * Returns a content security policy that forbids the page to load, send or run anything. The only exception
- * is the page's own style sheet, which the policy identifies by its hash.
- */
-function buildPolicy(style: string): string {
-  const hash = toBase64(sha256(style))
-  return `default-src 'none'; style-src 'sha256-${hash}='; base-uri 'none'; form-action 'none'`
 }

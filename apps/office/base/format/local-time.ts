@@ -5,8 +5,9 @@
  */
 
 import { createFormat, type LocaleFormat } from '../../../../client/format/format.ts'
-import { setOf } from '../../../../core/base/collections.ts'
+import { getOrInsert, setOf } from '../../../../core/base/collections.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
+import { sortNumbers } from '../../../../core/base/lists.ts'
 import { calendarTime } from '../../../../core/base/text.ts'
 import { computeIntlZoneOffset, loadTimeZoneData } from '../../../../node/system/time/time-zones.ts'
 
@@ -90,10 +91,8 @@ export function clockTime(ms: number, timeZone: string = machineTimeZone()): str
  */
 export function findMoments(clock: number, timeZone: string): readonly number[] {
   const offsets = setOf([clock - DAY_MS, clock + DAY_MS], (ms) => offsetAt(ms, timeZone))
-  return [...offsets]
-    .map((offset) => clock - offset)
-    .filter((ms) => ms + offsetAt(ms, timeZone) === clock)
-    .sort((a, b) => a - b)
+  const moments = [...offsets].map((offset) => clock - offset)
+  return sortNumbers(moments.filter((ms) => ms + offsetAt(ms, timeZone) === clock))
 }
 
 /** Returns the time that a zone's clocks show at the moment `ms`, encoded as if that time were UTC. */
@@ -116,8 +115,7 @@ const formats = new Map<string, LocaleFormat>()
 
 /** Returns the client's formatter for a language, with times by the newest data. Each names its zone. */
 export function localFormat(tag: string): LocaleFormat {
-  const format = formats.get(tag) ?? createFormat(tag)
-  formats.set(tag, format)
+  const format = getOrInsert(formats, tag, () => createFormat(tag))
   return {
     ...format,
     recentTime: (ms, now, timeZone = machineTimeZone()) =>

@@ -2,6 +2,7 @@
 
 import { assert } from '../../../../core/base/assert.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
+import { batchesOf } from '../../../../core/base/collections.ts'
 import type { Counts } from '../../../../core/election/types.ts'
 import { printable } from '../../../../node/system/terminal/text.ts'
 
@@ -46,7 +47,7 @@ type Cell = string | number | bigint
  * Formats rows as a table, with a line of dashes below the first row. Columns of numbers are aligned right.
  */
 export function table(rows: readonly (readonly Cell[])[]): string {
-  const [head = [], ...body] = alignColumns(rows, rows.slice(1))
+  const [head, ...body] = alignColumns(rows, rows.slice(1))
   const rule = measureWidths(rows.map((row) => row.map(cellText))).map((width) => '-'.repeat(width))
   return [head, rule.join('  '), ...body].join('\n')
 }
@@ -103,5 +104,7 @@ export function count(number: number, noun: string): string {
  */
 export function idText(networkId: Uint8Array): string {
   const groups = toHex(networkId).match(/.{4}/g) ?? []
-  return [groups.slice(0, 8), groups.slice(8)].map((line) => line.join(' ')).join('\n')
+  return batchesOf(groups, 8)
+    .map((line) => line.join(' '))
+    .join('\n')
 }

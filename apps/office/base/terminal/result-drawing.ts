@@ -5,7 +5,7 @@ import { paymentsText } from '../../../../client/verdict/projects.ts'
 import type { VerdictLocale } from '../../../../client/verdict/texts.ts'
 import type { DecidedElection } from '../../../../client/verdict/types.ts'
 import { resultView } from '../../../../client/verdict/view.ts'
-import type { QuestionView, SeatGroup, VotesRow, VotesTable } from '../../../../client/verdict/view-types.ts'
+import type { QuestionView, SeatGroup, VotesTable } from '../../../../client/verdict/view-types.ts'
 import { maxOf } from '../../../../core/base/collections.ts'
 import { compact, sortBy } from '../../../../core/base/lists.ts'
 import { count, indent, oneLine, pairs, table } from '../format/text.ts'
@@ -35,23 +35,18 @@ export function drawBriefResult(decision: DecidedElection, words: VerdictLocale)
 
 /** Draws one question with its verdict, its votes and its rule. */
 export function questionText(view: QuestionView, gap = '\n\n'): string {
+  const seats = view.seats.map(({ kind, name, seats }) => {
+    const signs = SEAT_SIGNS[kind].repeat(Math.min(seats, DRAWN_SEATS_MAX))
+    return [seats > DRAWN_SEATS_MAX ? `${signs}…` : signs, `${name}: ${count(seats, 'seat')}`] as const
+  })
   const content = paragraphs([
     linesText([...view.headline, ...view.reasons]),
-    seatsText(view.seats),
-    view.table === undefined ? '' : tableText(view.table, gap),
+    pairs(seats),
+    view.table ? tableText(view.table, gap) : '',
     partsText(view.details),
     view.rule.length === 0 ? '' : `The rule:\n${indent(linesText(view.rule))}`,
   ])
   return `${oneLine(view.question)}${gap}${indent(content)}`
-}
-
-function seatsText(groups: readonly SeatGroup[]): string {
-  return pairs(
-    groups.map(({ kind, name, seats }) => {
-      const signs = SEAT_SIGNS[kind].repeat(Math.min(seats, DRAWN_SEATS_MAX))
-      return [seats > DRAWN_SEATS_MAX ? `${signs}…` : signs, `${name}: ${count(seats, 'seat')}`]
-    }),
-  )
 }
 
 function tableText({ heading, columns, rows, lines, notes, isBudget }: VotesTable, gap: string): string {
@@ -68,15 +63,17 @@ function tableText({ heading, columns, rows, lines, notes, isBudget }: VotesTabl
     ...(isBudget ? [] : [bar === undefined ? mark : `${barText(bar, percents)}  ${mark}`.trimEnd()]),
   ])
   const [head, dashes, ...drawnRows] = table([[heading, ...aligned(columns)], ...body]).split('\n')
-  const explained = drawnRows.flatMap((line, i) => (isBudget ? explainRow(line, rows[i]!) : line))
+  const explained = drawnRows.flatMap((line, i) => {
+    if (!isBudget) return line
+    const row = rows[i]!
+    const payments = paymentsText(row)
+    return compact([
+      `${line}  ${oneLine(compact([row.mark, row.reason]).join('. '))}`,
+      payments && indent(oneLine(payments)),
+    ])
+  })
   const drawn = [head, dashes, ...explained].join('\n').replace(/ +$/gm, '')
   return paragraphs([drawn, linesText([...sorted.map(({ label }) => `| ${label}`), ...notes])], gap)
-}
-
-function explainRow(line: string, row: VotesRow): readonly string[] {
-  const payments = paymentsText(row)
-  const said = oneLine(compact([row.mark, row.reason]).join('. '))
-  return compact([`${line}  ${said}`, payments && indent(oneLine(payments))])
 }
 
 /**

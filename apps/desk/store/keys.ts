@@ -53,8 +53,8 @@ export function isSameKey(a: Uint8Array | undefined, b: Uint8Array | undefined):
 
 /** Returns the kind of new lists of names. It needs the registrar's key, or else the administrator's. */
 export function findListKind(folder: DeskFolder): SecretKind {
-  const hasKey = (office: DeskOffice): boolean => existsSync(keyPath(folder, office))
-  return hasKey('administrator') && !hasKey('registrar') ? 'names' : 'register'
+  const [isAdministrator, isRegistrar] = OFFICES.map((office) => existsSync(keyPath(folder, office)))
+  return isAdministrator && !isRegistrar ? 'names' : 'register'
 }
 
 /** Returns the offices whose keys are stored on this desk. */

@@ -98,7 +98,7 @@ describe('the look of an election at the desk', () => {
       const before = profileOf(stored().questions[0]!.answers[0]!)
       const files = { 'picture-1-1-file': utf8('<svg/>'), 'picture-1-2-file': aPortrait(2) }
       const { text } = await press('down-answer-1-1', { ...files, 'statement-1-1': 'Typed' })
-      assertShows(text, mistakeAt('picture-1-1-file', ['file', 'SVG']))
+      assertShows(text, mistakeAt('picture-1-1-file', 'file', 'SVG'))
       const [first, second] = stored().questions[0]!.answers.map(profileOf)
       assert.deepEqual(first, { ...before, statement: 'Typed' })
       assert.ok(second?.picture)

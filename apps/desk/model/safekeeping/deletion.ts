@@ -23,11 +23,11 @@ export async function deleteDuplicateCodes(accepted: readonly PublishedElection[
   const hasSpares = ({ folder }: PublishedElection): Promise<boolean> => holdsSpareLetters(folder.credentials)
   for (const edition of holders) {
     const { codesFrom } = await edition.folder.progress.read()
-    const series = holders.find(({ papers }) => papers !== undefined && papers.id === codesFrom)
+    const series = holders.find(({ papers }) => papers && papers.id === codesFrom)
     const [first] = edition.versions
     const isDuplicate =
       first?.codesId !== first?.uuid
-        ? series !== undefined && ((await hasSpares(series)) || !(await hasSpares(edition)))
+        ? series && ((await hasSpares(series)) || !(await hasSpares(edition)))
         : edition !== holders.at(-1)
     if (isDuplicate) await deletePrivate(await codesIn(edition.folder.credentials))
   }
@@ -51,6 +51,6 @@ export async function findFoldersToClear(
     if (copy.voteId === visited.voteId && copy.members.length > 0) others.push(copy)
   }
 
-  const over = others.filter((edition) => !edition.members.some(isBeforeCount))
+  const over = others.filter(({ members }) => !members.some(isBeforeCount))
   return [...over, visited].map(({ folder }) => folder)
 }

@@ -22,16 +22,16 @@ export async function plainZip(
     const { uuid, path, credentials } = edition.folder
     const made = (await findMadeRoll(edition)) ? await listFilesBelow(credentials) : []
     const codes = withCodes ? [] : await FILE_GROUPS.codes.find(path)
-    const paths = new Map([
-      ...(await findMakersFiles(edition)),
-      ...made.map((name) => [name, join(credentials, name)] as const),
-    ])
+    const paths = await findMakersFiles(edition)
+    for (const name of made) paths.set(name, join(credentials, name))
 
+    const add = (name: string, bytes: Uint8Array): unknown =>
+      files.push({ name: `${uuid}/${name}`, content: [bytes] })
     for (const [name, file] of paths)
       if (name !== ADDED_FILE && !codes.some((codePath) => file.startsWith(codePath)))
-        files.push({ name: `${uuid}/${name}`, content: [await readInput(file, REGISTERS_BYTES_MAX)] })
+        add(name, await readInput(file, REGISTERS_BYTES_MAX))
     const added = await loadAdded(edition)
-    if (added) files.push({ name: `${uuid}/${ADDED_FILE}`, content: [added] })
+    if (added) add(ADDED_FILE, added)
   }
   return streamZip(files)
 }

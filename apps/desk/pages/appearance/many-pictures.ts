@@ -46,8 +46,8 @@ export function matchPictures(
   const keyOf = (text: string): string => nameKey(text).replace(/\p{P}/gu, '')
   const keys = files.map((file) => keyOf(parse(file).name))
   return keys.map((key) => {
-    const fitting = answers.filter((answer) => keyOf(answer) === key)
-    return fitting.length === 1 && keys.indexOf(key) === keys.lastIndexOf(key) ? fitting[0] : undefined
+    const [answer, other] = answers.filter((one) => keyOf(one) === key)
+    return other === undefined && keys.indexOf(key) === keys.lastIndexOf(key) ? answer : undefined
   })
 }
 
@@ -92,14 +92,13 @@ export function addPictures(
 }
 
 function withPicture(draft: DraftContent, i: number, name: string, picture: string): DraftContent {
-  const question = draft.questions[i]
-  if (question === undefined) return draft
-
   const addPicture = (answer: DraftAnswer): DraftAnswer => {
     const profile = profileOf(answer)
     if (profile.name === name) return { ...profile, picture }
     return profile.candidates ? { ...profile, candidates: profile.candidates.map(addPicture) } : answer
   }
-  const answers = answersOf(question).map(addPicture)
-  return { ...draft, questions: draft.questions.with(i, withAnswers(question, answers)) }
+  const questions = draft.questions.map((one, k) =>
+    k === i ? withAnswers(one, answersOf(one).map(addPicture)) : one,
+  )
+  return { ...draft, questions }
 }

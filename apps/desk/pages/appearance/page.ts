@@ -117,10 +117,9 @@ async function submit(
   const logo = upload && (await storeUpload(texts, path, 'logo', upload))
   const organiser = organiserFrom(form, logo?.ok ? logo.value : form.text('logo'))
 
-  const [telephone, timeZone] = ['telephone', 'zone'].map((name) => form.text(name) || undefined)
-  const town = draft
-    ? undefined
-    : { telephone, timeZone: canShowTimesIn(timeZone ?? '') ? timeZone : undefined }
+  const telephone = form.text('telephone') || undefined
+  const zone = form.text('zone')
+  const town = draft ? undefined : { telephone, timeZone: canShowTimesIn(zone) ? zone : undefined }
 
   const root = new DraftField()
   if (organiser?.name) checkLabel(organiser.name, root.at('organiser', 'name'))

@@ -5,7 +5,9 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { hasFields, objectFrom } from '../../../../core/base/collections.ts'
+import { includesAny } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { groupByLabel } from '../../../office/importing/drafts/budgets/projects.ts'
 import { isYes } from '../../../office/importing/drafts/provisions.ts'
@@ -40,7 +42,7 @@ type Label = Exclude<keyof QuestionFormView['texts']['budgets']['labels'], 'publ
 
 /** Returns both ends of a written range. A single value is its most. */
 function endsOf(range: unknown): Readonly<Record<string, unknown>> {
-  return typeof range === 'object' ? fieldsIn(range) : { max: range }
+  return isObject(range) ? range : { max: range }
 }
 
 /** Wraps the fields of limits. Those that have a value also show with points, so that the clerk can empty them. */
@@ -147,7 +149,7 @@ function drawCategories({ texts, question, draw }: QuestionFormView): PageConten
 }
 
 function hasProject({ answers }: PlainQuestion, projects: unknown, k: number): boolean {
-  return listIn(projects).some((project) => project === k || project === answers[k])
+  return includesAny([k, answers[k]], listIn(projects))
 }
 
 export function listCategories(question: PlainQuestion, k: number): readonly string[] {
@@ -166,11 +168,11 @@ export function drawProjectFields({ texts, question, draw }: QuestionFormView, k
   const groups = listIn(question.exclusive).flatMap((group, i) =>
     hasProject(question, group, k) ? i + 1 : [],
   )
-  const values = { category: listCategories(question, k).map(toLabel), excludes: groups }
-  return (['category', 'excludes'] as const).map((key) => {
+  const drawList = (key: 'category' | 'excludes', values: readonly unknown[]): Html => {
     const { label, hint } = texts.budgets.project[key]
-    return draw.item(k).input(key, label({ number: k + 1 }), values[key].join('; '), { hint })
-  })
+    return draw.item(k).input(key, label({ number: k + 1 }), values.join('; '), { hint })
+  }
+  return [drawList('category', listCategories(question, k).map(toLabel)), drawList('excludes', groups)]
 }
 
 /** Lists the amounts that these fields have. */

@@ -148,10 +148,7 @@ function readDetails(form: SubmittedForm, draft: DraftContent): Partial<DraftCon
 
 function drawBallot(texts: Texts, view: DraftView): PageContent {
   const { draft, removed } = view
-  const options = TEMPLATES.map((value) => ({
-    value,
-    text: texts.elections.templates[value].name,
-  }))
+  const options = TEMPLATES.map((value) => ({ value, text: texts.elections.templates[value].name }))
   // A further ballot paper usually fills a seat, and a further question on one paper is usually a motion.
   const chosen = draft.paperHeads ? 'one' : 'yes-no'
 
@@ -176,8 +173,8 @@ function readBallot(form: SubmittedForm, _draft: DraftContent, { texts }: Contex
   if (form.does === 'add-question') questions.push(createQuestion(template, texts.draft))
 
   if (form.text('lists') !== 'papers') return { questions, paperHeads: undefined }
-  const heads = papers.flatMap((paper) =>
-    paper.questions.map((_, i) => (i === 0 ? paperHeadFrom(readerAt(form, paper.head)) : NO_HEAD)),
+  const heads = papers.flatMap(({ head, questions }) =>
+    questions.map((_, i) => (i === 0 ? paperHeadFrom(readerAt(form, head)) : NO_HEAD)),
   )
   return { questions, paperHeads: questions.map((_, i) => heads[i] ?? NEW_HEAD) }
 }

@@ -1,5 +1,6 @@
 /** Says what a clerk should check after an import of projects. The notes do not keep the draft from being published. */
 
+import { compact } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { nameKey } from '../../../office/importing/voters/names.ts'
 import { bareOf, createQuestion, type DraftContent, fieldsIn, profilesOf } from '../../store/draft.ts'
@@ -28,11 +29,10 @@ export function joinImportNotes(
       ...all.flatMap(({ name, picture }) => (picture ? name : [])),
       ...uploads.pictures.flatMap(({ question, answer = '' }) => (question === i ? answer : [])),
     ].map(nameKey)
-    const missing = projects.filter(({ name, picture }) => picture !== '' && !shown.includes(nameKey(name)))
+    const missing = projects.filter(({ name, picture }) => picture && !shown.includes(nameKey(name)))
     const files = missing.map(({ picture }) => picture).join(', ')
     const field = `projects-${i + 1}`
-    if (files !== '')
-      notes[field] = `${errors[field] ?? ''} ${texts.projectImport.noPictures({ files })}`.trim()
+    if (files) notes[field] = compact([errors[field], texts.projectImport.noPictures({ files })]).join(' ')
   }
   return notes
 }

@@ -3,7 +3,8 @@
  * changes the order in which these numbers are read, so all fields of a question or an answer stay together.
  */
 
-import { collect, without } from '../../../../core/base/lists.ts'
+import { clamp } from '../../../../core/base/collections.ts'
+import { collect, compact, without } from '../../../../core/base/lists.ts'
 import { answersOf, type DraftContent, profileOf } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { FieldReader } from './numbered.ts'
@@ -75,7 +76,13 @@ export interface PaperOrder {
  * because it would get other voters. At the edge of a paper, the whole paper moves.
  */
 export function orderQuestions(form: SubmittedForm): readonly PaperOrder[] {
-  const papers = listPapers(form)
+  const papers: { head: number; questions: readonly number[] }[] = []
+  for (const number of numbersIn(form, 'question')) {
+    const last = papers.at(-1)
+    if (last && (form.text('lists') !== 'papers' || form.text(`joins-${number}`)))
+      last.questions = [...last.questions, number]
+    else papers.push({ head: number, questions: [number] })
+  }
   const { verb, item, step } = findPressedButton(form, 'question')
   const at = papers.findIndex(({ questions }) => questions.includes(item))
   if (at < 0) return papers
@@ -83,18 +90,7 @@ export function orderQuestions(form: SubmittedForm): readonly PaperOrder[] {
   const { head, questions: before } = papers[at]!
   const questions =
     verb === 'remove' ? without(before, [item]) : swapItems(before, before.indexOf(item), step)
-  if (questions !== undefined) return papers.with(at, { head, questions })
-  return swapItems(papers, at, step) ?? papers
-}
-
-function listPapers(form: SubmittedForm): readonly PaperOrder[] {
-  const papers: { head: number; questions: number[] }[] = []
-  for (const number of numbersIn(form, 'question')) {
-    if (papers.length === 0 || (form.text(`joins-${number}`) === '' && form.text('lists') === 'papers'))
-      papers.push({ head: number, questions: [] })
-    papers.at(-1)!.questions.push(number)
-  }
-  return papers
+  return questions ? papers.with(at, { head, questions }) : (swapItems(papers, at, step) ?? papers)
 }
 
 /**
@@ -117,14 +113,14 @@ export function chooseFocus(form: SubmittedForm, { questions }: DraftContent): s
   const question = questions[number - 1]
   if (question === undefined) return undefined
   const [, list] = /^(?:add-answer|paste)-\d+-(\d+)$/.exec(does) ?? /-\d+-(\d+)-\d+$/.exec(does) ?? []
-  const prefix = list ? `answer-${number}-${list}` : `answer-${number}`
+  const prefix = compact(['answer', number, list]).join('-')
   const answers = answersOf(question)
   const count = list ? profileOf(answers[Number(list) - 1] ?? '').candidates?.length : answers.length
   if (count === undefined) return undefined
 
-  if (/^(add-answer|abstain)/.test(does)) return `${prefix}-${count}`
   const { verb, item, step } = findPressedButton(form, prefix)
-  if (verb === '') return `${prefix}-1`
-  if (verb === 'remove') return `${prefix}-${Math.min(item, count)}`
-  return `${verb}-${prefix}-${Math.max(1, Math.min(item + step, count))}`
+  const rowAt = (row: number): string => `${prefix}-${row}`
+  if (/^(add-answer|abstain)/.test(does)) return rowAt(count)
+  if (verb === '') return rowAt(1)
+  return verb === 'remove' ? rowAt(Math.min(item, count)) : `${verb}-${rowAt(clamp(item + step, 1, count))}`
 }

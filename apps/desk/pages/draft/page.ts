@@ -3,6 +3,7 @@
  * saves it after each change.
  */
 
+import { present } from '../../../../core/base/present.ts'
 import { LANGUAGES } from '../../../locales/languages.ts'
 import { isChangeable } from '../../../office/acts/requests/subjects.ts'
 import { userText } from '../../../office/base/format/html.ts'
@@ -14,7 +15,6 @@ import { wardColumns } from '../../model/voters/wards.ts'
 import { loadProofreader } from '../../store/checks.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import { loadFormFiles } from '../../store/draft-files.ts'
-import type { ElectionFolder } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { storeUploads } from '../appearance/fields.ts'
 import { addPictures, collectPictures, refusedPictures } from '../appearance/many-pictures.ts'
@@ -41,7 +41,7 @@ import { stepOf, toFieldErrors } from './field-errors.ts'
 import { applyDraftForm, type DraftView, drawDraftForm, formLocationOf } from './form.ts'
 import { joinImportNotes } from './import-notes.ts'
 import { chooseFocus } from './order.ts'
-import { type AmendedForm, addPastedAnswers } from './paste.ts'
+import { addPastedAnswers } from './paste.ts'
 import { readProjectUploads, withProjects } from './project-file.ts'
 import { loadPrinters } from './provision-fields.ts'
 import { loadRemoved, noteRemoval, restoreItem } from './removed.ts'
@@ -59,10 +59,10 @@ export const draftPage: DeskPage = electionPage({
     if (draft.meeting)
       return goToPage('new-meeting', { draft: draft.uuid, ...(step === 'ballot' && { review: 'yes' }) })
 
-    const faulty = check === undefined ? undefined : await findFaultyStep(request, draft)
+    const faulty = check !== undefined && (await findFaultyStep(request, draft))
     const errors = (step === 'ballot' && refusedPictures.get(election.folder.path)) || {}
     const location = { ...formLocationOf(step, into), errors, open: Number(open) || undefined }
-    return showForm(request, election, { draft, ...(faulty ?? location) })
+    return showForm(request, election, { draft, ...(faulty || location) })
   },
   submit,
 })
@@ -102,13 +102,13 @@ async function showForm(
     removed: (await loadRemoved(folder))?.text,
   })
 
-  const hasPreview = step === 'details' || step === 'ballot'
+  const hasPreview = !into && (step === 'details' || step === 'ballot')
   return {
     title: into ? `${texts.draft.translate}: ${LANGUAGES[into].name}` : texts.draft.steps[step],
     errors,
     body: [
       drawSteps(texts, uuid, step),
-      hasPreview && !into ? block({ class: 'beside' }, [form, previewFrame(texts, uuid)]) : form,
+      hasPreview ? block({ class: 'beside' }, [form, previewFrame(texts, uuid)]) : form,
     ],
   }
 }
@@ -138,13 +138,17 @@ async function submit(
   const file = folder.draft
   const isQuiet = posted.does === 'quietly'
   const { step = 'ballot', into } = formLocationOf(posted.text('step'), posted.text('into'))
-  const address = linkTo('draft', election.uuid, { step, ...(into && { into }) })
+  const address = linkTo('draft', election.uuid, present({ step, into }))
   const before = await file.read()
   if (isSent(election, before, now)) return isQuiet ? autosaveResponse() : { goTo: address }
 
-  const { form: filled, errors: refused } = isQuiet
+  // A button also takes in chosen files and pasted answers.
+  if (!isQuiet) refusedPictures.delete(folder.path)
+  const stored = isQuiet
     ? { form: posted, errors: {} }
-    : await amendForm(request, folder, posted, before)
+    : await storeUploads(posted, texts, folder.path, before)
+  const { form: filled, errors: unpasted } = isQuiet ? stored : addPastedAnswers(stored.form, texts)
+  const refused = { ...stored.errors, ...unpasted }
   const uploads = await readProjectUploads(posted, texts, () =>
     applyDraftForm(withFields(filled, { does: 'save' }), before, request),
   )
@@ -152,7 +156,7 @@ async function submit(
   const pictures = [...(await collectPictures(posted)), ...uploads.pictures]
   // Mistakes and pictures refer to the numbers in the form, so with them a button only saves.
   const isHeldUp = hasErrors(errors) || pictures.length > 0 || uploads.lists.size > 0
-  const removed = posted.does === 'restore' ? await loadRemoved(folder) : undefined
+  const removed = posted.does === 'restore' && (await loadRemoved(folder))
   const pressed = removed ? restoreItem(filled, removed) : filled
   const form = isHeldUp ? withFields(filled, { does: 'save' }) : pressed
 
@@ -187,10 +191,9 @@ async function submit(
   if (pictures.length > 0) await addPictures(request, folder, pictures, notes)
   const focus = chooseFocus(form, saved)
   // The first number in an element's id is that of its question.
-  const shown = Number(/\d+/.exec(focus ?? '')?.[0] ?? open)
+  const shown = Number(focus?.match(/\d+/) ?? open)
   const page = shown > 1 ? `${address}&open=${shown}` : address
-  const goTo = focus ? `${page}#${focus}` : page
-  return (await leaveForm(request, election, form, saved)) ?? { goTo }
+  return (await leaveForm(request, election, form, saved)) ?? { goTo: focus ? `${page}#${focus}` : page }
 }
 
 /** Answers a button that leaves the form; undefined for all other buttons. */
@@ -223,17 +226,4 @@ async function leaveForm(
   if (step === 'details')
     await request.folder.settings.change((settings) => ({ telephone, timeZone, ...settings }))
   return { goTo: stepLink(uuid, next) }
-}
-
-/** Takes in pasted answers and chosen files. */
-async function amendForm(
-  { texts }: DeskPageRequest,
-  { path }: ElectionFolder,
-  posted: SubmittedForm,
-  draft: DraftContent,
-): Promise<AmendedForm> {
-  refusedPictures.delete(path)
-  const uploaded = await storeUploads(posted, texts, path, draft)
-  const { form, errors } = addPastedAnswers(uploaded.form, texts)
-  return { form, errors: { ...uploaded.errors, ...errors } }
 }

@@ -36,7 +36,7 @@ export interface AmendedForm {
 /** Draws the folded box for the answers of a question (`1`) or a party list (`1-2`). A refused text stays in it. */
 export function drawPasteFields(
   { editor: { paste: t } }: Texts,
-  number: string,
+  number: number | string,
   meanings: readonly SecondColumn[],
   { form, errors }: { readonly form?: SubmittedForm; readonly errors: FieldErrors },
   isOpen = false,

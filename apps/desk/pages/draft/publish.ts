@@ -6,7 +6,7 @@ import { canSealParts, countsAll, PUBLICATION, viewDrafts } from '../../../offic
 import { minimumWarnings } from '../../../office/acts/draft/warnings.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { RefusalData } from '../../../office/base/diagnostics/refusal.ts'
-import { userText } from '../../../office/base/format/html.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { lacksEligible } from '../../model/draft.ts'
@@ -44,7 +44,7 @@ async function showReview(
   const { texts } = request
   const { uuid, folder, progress, snapshot } = election
   const isEditable = !progress.isPublishing
-  if (election.poll !== undefined) return leadOnward((await loadElection(request, election.poll)) ?? election)
+  if (election.poll) return leadOnward((await loadElection(request, election.poll)) ?? election)
   if (election.members.length > 0) return leadOnward(election)
   if (await correctedBy(folder)) return goToPage('correction', uuid)
 
@@ -100,9 +100,10 @@ async function showReview(
 }
 
 export function drawRejection(texts: Texts, error: RefusalData<string>): PageContent {
-  if (error.words) return largePanel(paragraph(errorText(texts, error)))
+  const text = paragraph(errorText(texts, error))
+  if (error.words) return largePanel(text)
   const exact = paragraph(error.detail, { ...IN_ENGLISH, class: 'exact' })
-  return [paragraph(texts.publish.refused), reasonHtml(texts, paragraph(errorText(texts, error)), exact)]
+  return [paragraph(texts.publish.refused), reasonHtml(texts, text, exact)]
 }
 
 /** Leads to the files that are still missing, or else to the codes if this desk can make them now. */
@@ -116,22 +117,12 @@ export function withDeskFacts(
   uuid: string,
   { paperPlace }: DraftContent,
 ): PublicationPlan {
-  const documentAt = (question: number): string => draftDocumentLink(uuid, question)
-  return { ...plan, paperPlace, documentAt, offersEveryBallot: true }
-}
-
-/** Offers to count every ballot if some could stay sealed, and to take that back. */
-function drawSecrecy(texts: Texts, uuid: string, plan: PublicationPlan): PageContent {
-  const isChosen = countsAll(plan)
-  const isExposed = plan.problems.some(({ code }) => code === 'weights' || code === 'few-voters')
-  if (!isChosen && !isExposed && !canSealParts(plan)) return undefined
-
-  const form = electionForm('publish', uuid, [
-    paragraph(translate(say.publication.sealing({ isNamed: false }), texts.tag)),
-    checkbox('countEveryBallot', texts.publish.everyBallot, isChosen),
-    submitRow(texts.save, 'secrecy', 'secondary'),
-  ])
-  return details(texts.publish.secrecy, form, isChosen || isExposed)
+  return {
+    ...plan,
+    paperPlace,
+    documentAt: (question) => draftDocumentLink(uuid, question),
+    offersEveryBallot: true,
+  }
 }
 
 async function drawMore(
@@ -139,18 +130,27 @@ async function drawMore(
   { uuid, folder, snapshot, progress }: DeskElection,
   plan: PublicationPlan,
 ): Promise<PageContent> {
-  const links = plan.namesakes.map((namesake) =>
-    linkToPage('election', namesake.uuid, userText(namesake.name)),
-  )
+  const links = plan.namesakes.map(({ uuid, name }) => linkToPage('election', uuid, userText(name)))
   const value = await loadProofreader(folder)
   const name = field({ name: 'proofreader', label: texts.draft.wasProofRead, value })
-  const form = electionForm('publish', uuid, [name, submitRow(texts.save, undefined, 'secondary')])
+  const drawFold = (title: string, content: PageContent, isOpen: boolean, does?: string): Html =>
+    details(title, electionForm('publish', uuid, [content, submitRow(texts.save, does, 'secondary')]), isOpen)
+
+  // The clerk can have every ballot counted if some could stay sealed, and can take that back.
+  const isChosen = countsAll(plan)
+  const isUrged = isChosen || plan.problems.some(({ code }) => code === 'weights' || code === 'few-voters')
+  const secrecy = [
+    paragraph(translate(say.publication.sealing({ isNamed: false }), texts.tag)),
+    checkbox('countEveryBallot', texts.publish.everyBallot, isChosen),
+  ]
 
   return [
-    !progress.isPublishing && drawSecrecy(texts, uuid, plan),
+    !progress.isPublishing &&
+      (isUrged || canSealParts(plan)) &&
+      drawFold(texts.publish.secrecy, secrecy, isUrged, 'secrecy'),
     links.length > 0 && details(texts.editor.sameName, list(links)),
     !snapshot.files.isTried && linkLine('trial', uuid, texts.elections.tasks.trial),
-    details(texts.publish.proofreader, form, value !== ''),
+    drawFold(texts.publish.proofreader, name, value !== ''),
     rulesLink(texts, uuid),
   ]
 }

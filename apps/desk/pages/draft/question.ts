@@ -155,18 +155,23 @@ function drawAnswers(
   view: QuestionsView,
   ruled: QuestionFormView | false,
 ): PageContent {
+  const { draft, errors } = view
+  const { parties, sort } = texts.editor
   const number = i + 1
-  const question = view.draft.questions[i]!
+  const draw = writerAt(number, errors)
+  const question = draft.questions[i]!
   const hasLists = 'lists' in question
   const answers = answersOf(question)
-  const add = hasLists ? texts.editor.parties.addList : texts.draft.addAnswer
+
   const isEmpty = answers.every((answer) => answer === '')
 
   const budget = ruled && 'budget' in question && ruled
   const rows = answers.map((answer, k) => {
     const position = [number, k + 1] as const
+    const { candidates } = profileOf(answer)
+    const list = position.join('-')
     return block({ class: 'answer' }, [
-      drawAnswerRow(texts, position, answer, answers.length, view.errors),
+      drawAnswerRow(texts, position, answer, answers.length, errors),
       ruled && [!hasLists && drawCostField(ruled, k), drawCannotWin(ruled, k)],
       profileFields(
         texts,
@@ -175,7 +180,15 @@ function drawAnswers(
         view,
         budget && onlyFor(['budget'], drawProjectFields(budget, k)),
       ),
-      drawCandidates(texts, position, answer, view),
+      candidates &&
+        block({ class: 'list-candidates' }, [
+          candidates.map((candidate, n) => [
+            drawAnswerRow(texts, [...position, n + 1], candidate, candidates.length, errors),
+            profileFields(texts, [...position, n + 1], candidate, view),
+          ]),
+          submitRow(parties.addCandidate({ number: shownNumber(position) }), `add-answer-${list}`, 'plain'),
+          drawPasteFields(texts, list, ['answer', 'statement'], view),
+        ]),
     ])
   })
 
@@ -183,13 +196,13 @@ function drawAnswers(
     budget && onlyFor(['budget'], drawProjectFile(budget)),
     budget && rows.length > UNFOLDED_PROJECTS_MAX ? foldProjects(budget, rows) : rows,
     actions(
-      button(add, `add-answer-${number}`, 'secondary'),
+      button(hasLists ? parties.addList : texts.draft.addAnswer, draw.nameOf('add-answer'), 'secondary'),
       ruled && drawAbstainButton(ruled),
-      answers.length > 2 && button(texts.editor.sort, `sort-${number}`, 'plain'),
+      answers.length > 2 && button(sort, draw.nameOf('sort'), 'plain'),
     ),
     hasLists
-      ? hidden(`parties-${number}`, 'yes')
-      : drawPasteFields(texts, `${number}`, ['answer', 'statement', 'cost'], view, isEmpty),
+      ? draw.hidden('parties', 'yes')
+      : drawPasteFields(texts, number, ['answer', 'statement', 'cost'], view, isEmpty),
   ]
 }
 
@@ -226,26 +239,6 @@ function drawAnswerRow(
         drawArrows(name, position.at(-1)! - 1, count, (way) => texts.editor.moveAnswer[way](numbers)),
         rowButton(t.remove, t.removeAnswerOf(numbers), `remove-${name}`),
       ]),
-  ])
-}
-
-function drawCandidates(
-  texts: Texts,
-  list: FieldPosition,
-  answer: DraftAnswer,
-  view: QuestionsView,
-): Html | undefined {
-  const { candidates } = profileOf(answer)
-  if (candidates === undefined) return undefined
-
-  const add = texts.editor.parties.addCandidate({ number: shownNumber(list) })
-  return block({ class: 'list-candidates' }, [
-    candidates.map((candidate, k) => [
-      drawAnswerRow(texts, [...list, k + 1], candidate, candidates.length, view.errors),
-      profileFields(texts, [...list, k + 1], candidate, view),
-    ]),
-    submitRow(add, `add-answer-${list.join('-')}`, 'plain'),
-    drawPasteFields(texts, list.join('-'), ['answer', 'statement'], view),
   ])
 }
 

@@ -73,19 +73,18 @@ export function restoreItem(form: SubmittedForm, item: RemovedItem): SubmittedFo
   // The answer's question may have moved.
   const named = numbers.filter((other) => form.text(`question-${other}`) === item.question)
   const question = named.length === 1 ? named[0]! : Math.min(number, numbers.length)
-  const parent = rows.length > 0 ? [question, ...rows.slice(0, -1)] : []
-  const prefix = [rows.length > 0 ? 'answer' : 'question', ...parent].join('-')
+  const isAnswer = rows.length > 0
+  const parent = isAnswer ? [question, ...rows.slice(0, -1)] : []
+  const prefix = [isAnswer ? 'answer' : 'question', ...parent].join('-')
   const fresh = numbersIn(form, prefix).length + 1
 
-  const renamed = Object.entries(item.fields).map(([name, value]) => [
-    name.replace('#', [...parent, fresh].join('-')),
-    value,
-  ])
-  const fields: Record<string, string> = Object.fromEntries(renamed)
+  const fields: Record<string, string> = {}
+  for (const [name, value] of Object.entries(item.fields))
+    fields[name.replace('#', [...parent, fresh].join('-'))] = value
   if (item.side) fields[`${item.side}-${question}`] = `${fresh}`
 
   let at = Math.min(item.position.at(-1)!, fresh)
-  if (rows.length === 0 && form.text('lists') === 'papers') {
+  if (!isAnswer && form.text('lists') === 'papers') {
     // No question may get other voters. So it joins only its own paper, and splits none.
     const papers = orderQuestions(form)
     const own = papers.find(({ head }) => form.text(`paper-${head}`) === item.paper)
@@ -95,8 +94,7 @@ export function restoreItem(form: SubmittedForm, item: RemovedItem): SubmittedFo
       : (papers.find(({ head }) => head >= at)?.head ?? fresh)
   }
 
-  const names = form.names.flatMap((name) =>
-    name === `${prefix}-${at}` ? [`${prefix}-${fresh}`, name] : name,
-  )
-  return withFields({ ...form, names }, { ...fields, does: `restored-${prefix}-${at}` })
+  const place = `${prefix}-${at}`
+  const names = form.names.flatMap((name) => (name === place ? [`${prefix}-${fresh}`, name] : name))
+  return withFields({ ...form, names }, { ...fields, does: `restored-${place}` })
 }

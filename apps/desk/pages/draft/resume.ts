@@ -49,15 +49,10 @@ async function planAgain(
   { uuid, members }: DeskElection,
 ): Promise<PublicationPlan | undefined> {
   const first = members[0]!
-  if (!first.isVotedOn) {
-    // A meeting has no draft file. Its only file is the desk's logo.
-    const context = await planContext(
-      request,
-      await organiserFile(request.folder).read(),
-      request.folder.path,
-    )
-    return planFilesOf(first, context)
-  }
+  const { folder } = request
+  // A meeting has no draft file. Its only file is the desk's logo.
+  if (!first.isVotedOn)
+    return planFilesOf(first, await planContext(request, await organiserFile(folder).read(), folder.path))
 
   const origin = await loadElection(request, (await findPollDraft(request, uuid)) ?? uuid)
   if (!origin?.snapshot.files.hasDraft) return undefined

@@ -58,7 +58,7 @@ export async function loadCopySource(request: DeskPageRequest, id: string): Prom
 }
 
 function findPublishedSource(network: NetworkCache, group: GroupModel): CopySource | undefined {
-  const { name, members, missing, only, addsUp } = group
+  const { name, members, missing, only, addsUp, lineage } = group
   const drafts = collect(members, draftOf)
   if (drafts.length < members.length || missing.length > 0) return undefined
 
@@ -68,8 +68,26 @@ function findPublishedSource(network: NetworkCache, group: GroupModel): CopySour
     const whole = await Array.fromAsync(addsUp ? members.slice(0, 1) : members, async (member, i) =>
       draftContent.parse(await copyWithFiles(client, member, { ...drafts[i] }, path, `${FILES}/${i + 1}`)),
     )
-    if (addsUp) return { ...whole[0]!, name, electorates: listNames(members) }
-    return only ? whole[0]! : joinPapers(group, whole)
+    const first = whole[0]!
+    if (addsUp) return { ...first, name, electorates: listNames(members) }
+    if (only) return first
+
+    const series = lineage[0]!.series as PaperSeries
+    const paperHeads = whole.flatMap(({ name, questions }, paper) =>
+      questions.map((_, i) => (i === 0 ? { ...NO_HEAD, name, ...audienceOf(series, paper) } : NO_HEAD)),
+    )
+    const ofName = members.map((member) => translateSeriesName(member, series.name))
+    let translations: DraftContent['translations']
+    for (const part of [...ofName, ...whole.map((draft) => draft.translations)])
+      for (const [tag, pairs] of Object.entries(part ?? {}))
+        translations = { ...translations, [tag]: { ...translations?.[tag], ...pairs } }
+    return {
+      ...first,
+      translations,
+      name: series.name,
+      questions: whole.flatMap((draft) => draft.questions),
+      paperHeads,
+    }
   }
   return { name, isOwn: false, copyInto }
 }
@@ -78,27 +96,6 @@ function findPublishedSource(network: NetworkCache, group: GroupModel): CopySour
 export function draftOf(member: Member): DraftContent | undefined {
   const fields = localFields(member, zoneOfElection(member))
   return fields && draftContent.safeParse({ ...fields, uuid: '' }).data
-}
-
-function joinPapers({ members, lineage }: GroupModel, drafts: readonly DraftContent[]): DraftContent {
-  const series = lineage[0]!.series as PaperSeries
-  const paperHeads = drafts.flatMap(({ name, questions }, paper) =>
-    questions.map((_, i) => (i === 0 ? { ...NO_HEAD, name, ...audienceOf(series, paper) } : NO_HEAD)),
-  )
-
-  const ofName = members.map((member) => translateSeriesName(member, series.name))
-  let translations: DraftContent['translations']
-  for (const part of [...ofName, ...drafts.map((draft) => draft.translations)])
-    for (const [tag, pairs] of Object.entries(part ?? {}))
-      translations = { ...translations, [tag]: { ...translations?.[tag], ...pairs } }
-
-  return {
-    ...drafts[0]!,
-    translations,
-    name: series.name,
-    questions: drafts.flatMap((draft) => draft.questions),
-    paperHeads,
-  }
 }
 
 /** Returns the id of this desk's draft of a poll or a series. `id` can also be that of a group. */

@@ -53,14 +53,14 @@ const SHARED: Readonly<Partial<Record<keyof Texts['errors'], readonly string[]>>
 
 /** Returns the text for an error without a message of its own; undefined if its code has none. */
 export function findCodeText(texts: Texts, code = ''): string | undefined {
-  const shared = Object.entries(SHARED).find(([, codes]) => codes.includes(code))
+  const [shared = code] = Object.entries(SHARED).find(([, codes]) => codes.includes(code)) ?? []
   const known: Readonly<Record<string, string>> = {
     ...texts.errors,
     disposed: translate(say.disposal.refused.disposed, texts.tag),
     'files-missing': translate(say.publication.filesMissing, texts.tag),
     'passphrase-missing': texts.signing.locked,
   }
-  return known[shared?.[0] ?? code]
+  return known[shared]
 }
 
 /** Returns the text for an error, with the desk's advice for its remedy. */

@@ -80,11 +80,10 @@ import { type ActPlan, toProblems } from '../plan.ts'
 import { custodyProblems } from './custody.ts'
 import { asElection, rulesIn } from './preview.ts'
 import {
-  budgetWarnings,
   findBudgetFault,
   findNamesakes,
   namesakeWarnings,
-  seatWarnings,
+  ruleWarnings,
   signerWarnings,
   timeWarnings,
   zoneWarnings,
@@ -382,8 +381,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     ],
     warnings: [
       ...namesakeWarnings(namesakes, first),
-      ...drafts.flatMap(seatWarnings),
-      ...drafts.flatMap(budgetWarnings),
+      ...drafts.flatMap(ruleWarnings),
       ...signerWarnings(drafts, poll?.names ?? [], context.genesis),
       ...(motions ? [] : timeWarnings(more, first, timeZone, now)),
       ...zoneWarnings(timeZone, now),
@@ -441,14 +439,12 @@ async function readElections(json: unknown, context: Reading): Promise<Planned> 
   if (!read.ok) return read
   const first = read.value.drafts[0]!
 
-  const { weightScale = 1 } = rulesIn(first) ?? {}
+  const rules = rulesIn(first)
+  const weightScale = rules?.weightScale ?? 1
   const factor = BigInt(weightScale) / (context.listedScale ?? 1n)
   const listed = context.listed?.map((weight) => weight * factor)
   const enrolments = fields.length === 0 && isFields(json) && isYes(json.logIn) ? [{}] : fields
-  const checks = [
-    checkSpares(first, enrolments.length > 0),
-    checkEligible(rulesIn(first), enrolments, listed),
-  ]
+  const checks = [checkSpares(first, enrolments.length > 0), checkEligible(rules, enrolments, listed)]
 
   const plan = { json, ...read.value }
   return (
@@ -499,12 +495,17 @@ async function addExchanges(
   const drafted = await findExchange(0)
 
   const elections = plan.drafts.map((election, i) => ({ election, exchange: fields[i]! }))
-  const settings = { ...context, parameters: context.genesis.parameters, timeZone: timeZoneOf(plan.json) }
-  let plans = planExchanges(elections, { ...settings, drafted })
+  const settings = {
+    ...context,
+    parameters: context.genesis.parameters,
+    timeZone: timeZoneOf(plan.json),
+    drafted,
+  }
+  let plans = planExchanges(elections, settings)
   if (plans.ok && drafted) {
     const reserve = await findExchange(plans.value[0]!.sizes.length)
     if (reserve && exchangeIn(reserve.questions)?.isReserve)
-      plans = planExchanges(elections, { ...settings, drafted, draftedReserve: reserve })
+      plans = planExchanges(elections, { ...settings, draftedReserve: reserve })
   }
   return plans.ok ? ok({ ...plan, schedules: plans.value }) : plans
 }

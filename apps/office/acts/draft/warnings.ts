@@ -4,9 +4,10 @@
  */
 import { joinSentences } from '../../../../client/format/format.ts'
 import { isVacancy } from '../../../../client/governance/vacancy.ts'
-import { compact, countWhere } from '../../../../core/base/lists.ts'
+import { compact, countWhere, indexesWhere, itemsAt } from '../../../../core/base/lists.ts'
 import { hasPublicBallots, shownAnswers } from '../../../../core/election/rules/budget-question.ts'
 import { CITY_FIELDS } from '../../../../core/election/rules/parse-budget.ts'
+import type { QuestionRule } from '../../../../core/election/rules/types.ts'
 import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
 import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
@@ -73,13 +74,16 @@ export function signerWarnings(
   return [{ code: 'group-alone', message: (t) => t.draft['group-alone']({ name: someOf(t, names, String) }) }]
 }
 
-/** Warns of questions whose voters cannot choose a candidate for each seat. Some laws want that. */
-export function seatWarnings(draft: AccompaniedDraft): Problem[] {
+/** Warns of the questions of a draft whose rules may not work as they are meant. */
+export function ruleWarnings(draft: AccompaniedDraft): Problem[] {
   return draft.questions.flatMap((asked, i): Problem[] => {
     const rule = rulesIn(draft)?.questions[i]
+    if (rule?.kind === 'budget') return budgetWarnings(shownAnswers(asked, rule).flat(), rule)
+
+    // Voters cannot choose a candidate for each seat. Some laws want that.
     if (rule?.kind !== 'seats' || !('max' in asked) || asked.max >= rule.seats) return []
-    const values = { question: asked.question, seats: rule.seats, max: asked.max }
-    return [{ code: 'few-choices', message: (t) => t.publish.fewChoices(values) }]
+    const message = say.publish.fewChoices({ question: asked.question, seats: rule.seats, max: asked.max })
+    return [{ code: 'few-choices', message }]
   })
 }
 
@@ -145,33 +149,26 @@ export function findBudgetFault(
 }
 
 /** Warns of projects that cost more than a ballot may spend on them, or than their category has. */
-export function budgetWarnings(draft: AccompaniedDraft): Problem[] {
-  return draft.questions.flatMap((asked, i): Problem[] => {
-    const rule = rulesIn(draft)?.questions[i]
-    if (rule?.kind !== 'budget') return []
-
-    const { categories = [], costs, poolLeftover } = rule
-    const limitsOf = (k: number) => [rule, ...categories.filter(({ projects }) => projects.includes(k))]
-    const warn = (
-      code: 'out-of-reach' | 'over-category',
-      isTooCostly: (cost: number, project: number) => boolean,
-      name = '',
-    ): Problem[] => {
-      const names = shownAnswers(asked, rule)
-        .flat()
-        .filter((_, k) => isTooCostly(costs[k]!, k))
-      if (names.length === 0) return []
-      return [{ code, message: (t) => t.draft[code]({ name, names: someOf(t, names, String) }) }]
-    }
+function budgetWarnings(
+  answers: readonly string[],
+  rule: Extract<QuestionRule, { kind: 'budget' }>,
+): Problem[] {
+  const { categories = [], costs, poolLeftover } = rule
+  const limitsOf = (k: number) => [rule, ...categories.filter(({ projects }) => projects.includes(k))]
+  const warn = (
+    code: 'out-of-reach' | 'over-category',
+    isTooCostly: (cost: number, project: number) => boolean,
+    name = '',
+  ): Problem[] => {
+    const names = itemsAt(answers, indexesWhere(costs, isTooCostly))
+    if (names.length === 0) return []
+    return [{ code, message: (t) => t.draft[code]({ name, names: someOf(t, names, String) }) }]
+  }
+  return [
+    ...warn('out-of-reach', (cost, k) => limitsOf(k).some(({ spending }) => cost > (spending?.max ?? cost))),
     // The money that other categories leave can still fund such a project.
-    const capped = poolLeftover ? [] : categories
-    return [
-      ...warn('out-of-reach', (cost, k) =>
-        limitsOf(k).some(({ spending }) => cost > (spending?.max ?? cost)),
-      ),
-      ...capped.flatMap(({ name, projects, amount = Infinity }) =>
-        warn('over-category', (cost, k) => projects.includes(k) && cost > amount, name),
-      ),
-    ]
-  })
+    ...(poolLeftover ? [] : categories).flatMap(({ name, projects, amount = Infinity }) =>
+      warn('over-category', (cost, k) => projects.includes(k) && cost > amount, name),
+    ),
+  ]
 }

@@ -80,7 +80,7 @@ export async function encodeWorkbook(
 
 function typedCells({ cells, isBold }: SheetRow): Row {
   const style = isBold && ({ fontWeight: 'bold' } as const)
-  return cells.map((value) => ({ value, type: typeof value === 'number' ? Number : String, ...style }))
+  return cells.map((value) => ({ value, type: typeof value === 'number' ? Number : String, ...style })) as Row
 }
 
 function measureColumns(rows: readonly SheetRow[]): { width: number }[] {

@@ -167,7 +167,7 @@ describe("the rules in a draft's form", () => {
         return (await browser.send('draft', { ...fields, ...WRITTEN, ...rule, ...LOG_IN, does: 'check' }))
           .text
       }
-      assert.match(await checked(''), /people: 2, weight: 7/)
+      assertShows(await checked(''), officeTexts.publication.errors.fewEligible({ people: 2, votes: '7' }))
       assertShows(await checked('7'), fieldNamed('plan'), officeTexts.publication.publish)
     }))
 

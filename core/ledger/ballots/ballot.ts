@@ -75,10 +75,11 @@ function checkBallot(
     return refuse('wrong-election', 'the ballot was made for another election')
 
   const proofBytes = limitProofBytes(provedLimitsOf(record))
+  const needed = proofBytes ? `one of ${proofBytes} bytes` : 'none'
   if (limitProof?.length !== (proofBytes || undefined))
     return refuse(
       'ballot-invalid',
-      `limit-proof: this election needs ${proofBytes ? `one of ${proofBytes} bytes` : 'none'}; reload the page or install a newer psephos`,
+      `limit-proof: this election needs ${needed}; reload the page or install a newer psephos`,
     )
 
   const rollIndex = roll && findBallotRollIndex(roll, ballot)

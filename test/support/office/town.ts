@@ -1,5 +1,4 @@
 /** Runs the commands of an administrator and of registrars against a chain in memory. */
-import { strict as assert } from 'node:assert'
 import { type ChainCommands, withChainCommands } from '../client/chain-commands.ts'
 import { aChain, type TestChain } from '../ledger/ledger-builders.ts'
 import type { CommandRun } from '../processes/command-line.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { chmod, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../core/ledger/genesis.ts'
 import { createHome, loadHomeWithKeys } from '../../../../node/keys/files/home-keys.ts'

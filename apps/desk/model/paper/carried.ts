@@ -57,7 +57,7 @@ async function compareWithOriginal(
   )
   if (carried === undefined) return undefined
 
-  const find = tracerOf(await loadPaperPeople(home))
+  const find = tracerOf((await loadPaperPeople(home)) ?? [])
   const lacking = await fetchUncarried(client, copy, carried.voters)
   const people = collect(lacking, ({ person }) => find(person))
   return {

@@ -26,7 +26,7 @@ const indexByCredential = memoize((people: readonly KnownVoter[]) =>
 
 /** Returns a test for the voters that this desk cannot check, because their names come only from another registrar. */
 export async function loadUncheckedTest(election: DeskElection): Promise<(voter: KnownVoter) => boolean> {
-  const byCredential = indexByCredential(await loadPaperPeople(election))
+  const byCredential = indexByCredential((await loadPaperPeople(election)) ?? [])
   return ({ name, about, credential, code, source }) => {
     const known = byCredential.get(credential)
     const isScanned = code !== undefined && source === undefined

@@ -44,7 +44,7 @@ export async function carryOver(
 
   // A corrected election has other credentials. A label that fits several people identifies none.
   const people = new Map<string, KnownVoter | undefined>()
-  const registered = await loadPaperPeople(election)
+  const registered = (await loadPaperPeople(election)) ?? []
   for (const voter of registered) people.set(labelOf(voter), people.has(labelOf(voter)) ? undefined : voter)
   const labels = earlier.map(labelOf)
   const matched = collect(labels, (label) => people.get(label))

@@ -121,8 +121,10 @@ export async function loadPaperElectorate(
 }
 
 /** Like {@link loadPaperElectorate}, but returns only the people who are in a register. */
-export async function loadPaperPeople(election: DeskElection): Promise<readonly RegisteredVoter[]> {
-  return (await loadPaperElectorate(election))?.people ?? []
+export async function loadPaperPeople(
+  election: DeskElection,
+): Promise<readonly RegisteredVoter[] | undefined> {
+  return (await loadPaperElectorate(election))?.people
 }
 
 /**

@@ -23,14 +23,16 @@ export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
   for (const member of members) if (papers && member.roll && !(await registerFor(election, member))) return
 
   const lookUp = await fetchStrikeLookup(desk, election)
-  const struck = (await loadPaperPeople(election)).flatMap(({ name, about, credential, isTicket }) => {
-    const voter = { name, about, credential, ...(isTicket && { isTicket }) }
-    const strikes = lookUp(voter)
-    if (!strikes.some(({ isStruck }) => isStruck)) return []
-    // A line says nothing about a corrected paper that lacks the voter's strike, so the clerk decides on it.
-    const settled = strikes.flatMap(({ member, isStruck }) => (isStruck === false ? [] : member))
-    return papers ? { ...voter, copies: confirmCopies(settled) } : voter
-  })
+  const struck = ((await loadPaperPeople(election)) ?? []).flatMap(
+    ({ name, about, credential, isTicket }) => {
+      const voter = { name, about, credential, ...(isTicket && { isTicket }) }
+      const strikes = lookUp(voter)
+      if (!strikes.some(({ isStruck }) => isStruck)) return []
+      // A line says nothing about a corrected paper that lacks the voter's strike, so the clerk decides on it.
+      const settled = strikes.flatMap(({ member, isStruck }) => (isStruck === false ? [] : member))
+      return papers ? { ...voter, copies: confirmCopies(settled) } : voter
+    },
+  )
 
   await changePaperFile(election, (file) => {
     const isTicked = tickedIn(file)

@@ -19,7 +19,7 @@ import { tickOf, unsigned } from './ticks.ts'
 /** Returns the people of this desk's register, and the other voters whose strike it has signed. */
 export async function loadKnownVoters(election: DeskElection): Promise<readonly KnownVoter[]> {
   const { sent } = await loadPaperFile(election)
-  return [...indexBy([...sent, ...(await loadPaperPeople(election))], tickOf).values()]
+  return [...indexBy([...sent, ...((await loadPaperPeople(election)) ?? [])], tickOf).values()]
 }
 
 /** Finds the voters of a request. Returns undefined if one of them is unknown to this desk. */

@@ -108,7 +108,7 @@ async function submit(
 
   const credential = toHex(scanned.credential)
   const first = firstKey(member, credential)
-  const owner = ownerOfCode(await loadPaperPeople(election), first)
+  const owner = ownerOfCode((await loadPaperPeople(election)) ?? [], first)
   // Remove white space. A valid code can contain any amount of it, which could make the exported file
   // unreadable for the other registrars.
   const code = form.text('code').replace(/\s+/g, '')

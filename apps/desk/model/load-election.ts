@@ -11,7 +11,6 @@ import { choicesIn } from '../../../core/election/rules/choice.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
 import { hasResult } from '../../../core/ledger/record/status.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { hasOpenTie } from '../../office/acts/declaration/contests.ts'
 import { vacanciesOf } from '../../office/acts/succession.ts'
 import { canShowTimesIn, machineTimeZone } from '../../office/base/format/local-time.ts'
 import { LETTERS_IN_FILE_MAX } from '../../office/base/limits.ts'
@@ -67,7 +66,7 @@ export async function loadElection(
   const published: PublishedElection = isTaken(resolved.slowest, progress)
     ? unpublished(folder, resolved.reading)
     : { ...resolved, folder }
-  const { members, slowest, single, acceptedRoll, papers, joint } = published
+  const { members, slowest, single, acceptedRoll, papers } = published
 
   const draft = await folder.draft.read()
   const timeZone = await electionZone(desk, uuid, slowest)
@@ -120,7 +119,7 @@ export async function loadElection(
   const snapshot: ElectionSnapshot = {
     ...published,
     now,
-    hasTie: joint !== undefined && hasOpenTie(joint),
+    decisions,
     vacancies: decisions && vacanciesOf(together, decisions),
     isRemoved: registrar && offices.value && isRemoved(offices.value, 'registrar', registrar),
     administratorName: slowest && offices.value?.nameOf('administrator', slowest.administrator),

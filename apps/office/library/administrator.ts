@@ -10,7 +10,7 @@ import type { PlanContext, PublicationPlan } from '../acts/draft/plan.ts'
 import { importProjects } from '../acts/draft/project-files.ts'
 import { fetchPlanContext, requireUnusedUuid, storeTranslations } from '../acts/draft/publish.ts'
 import { PUBLICATION } from '../acts/draft/view.ts'
-import { planWording } from '../acts/meeting/acts.ts'
+import { checkWording, planWording } from '../acts/meeting/acts.ts'
 import { planMeeting } from '../acts/meeting/drafts.ts'
 import { completeWording } from '../acts/meeting/named.ts'
 import { WORDING } from '../acts/meeting/view.ts'
@@ -110,8 +110,11 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
         officer,
         { ...WORDING, sign },
         {
-          plan: async ({ client }) =>
-            planWording(await followMeeting(client, checkId(id)), wording, 'Reworded'),
+          plan: async ({ client, key }) => {
+            const meeting = await followMeeting(client, checkId(id))
+            checkWording(meeting, { administrator: key.publicKey })
+            return planWording(meeting, wording, 'Reworded')
+          },
         },
       )
     },

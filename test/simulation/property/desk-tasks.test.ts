@@ -16,6 +16,7 @@ import { vacanciesOf } from '../../../apps/office/acts/succession.ts'
 import { chooseExpiry } from '../../../apps/office/network/queries/later-decisions.ts'
 import { paperMembers, singleMember } from '../../../apps/office/network/queries/selection.ts'
 import { memberFor } from '../../../client/group/member.ts'
+import { modelOf } from '../../../client/group/model.ts'
 import type { CertifiedElection } from '../../../client/types.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
@@ -282,6 +283,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
             const due = dueTasks({
               now: chain.state.head.time,
               ...singleMember(election),
+              joint: modelOf(aGroup([record])),
               files,
               registrar,
               nameOf: toHex,
@@ -312,6 +314,8 @@ describe('an outstanding signature, spare letter or message to voters', () => {
         const due = dueTasks({
           ...election,
           now: chain.state.head.time,
+          joint: modelOf(aGroup([record])),
+          decisions: chain.state,
           vacancies,
           files,
           registrar,

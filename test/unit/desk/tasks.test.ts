@@ -18,6 +18,8 @@ import { formatOf } from '../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { singleMember } from '../../../apps/office/network/queries/selection.ts'
 import { memberFor } from '../../../client/group/member.ts'
+import { modelOfOne } from '../../../client/group/model.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { electionCeremony } from '../../../core/ledger/state/state.ts'
 import { published } from '../../support/ledger/changes.ts'
@@ -49,9 +51,11 @@ function aSituation(
   more: Partial<ElectionSnapshot> = {},
 ): ElectionSnapshot {
   const ceremony = electionCeremony(chain.state, DRAFT.uuid)
+  const read = ceremony && { record: recordOf(chain, DRAFT.uuid), ceremony }
   return {
     now: chain.state.head.time,
-    ...singleMember(ceremony && { record: recordOf(chain, DRAFT.uuid), ceremony }),
+    ...singleMember(read),
+    joint: read && modelOfOne(read as CertifiedElection),
     files: { ...FILES, ...files },
     administrator: keyOf('administrator 1'),
     registrar: keyOf('registrar 1'),

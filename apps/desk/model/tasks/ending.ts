@@ -1,4 +1,7 @@
-/** The tasks with which registrars end an election, fill a vacant seat, and dispose of its data. */
+/**
+ * The tasks with which registrars end an election, fill a vacant seat, and dispose of its data. The table of offers
+ * says whether an act is possible. The requests say who must still sign it, and by when.
+ */
 
 import { type Member, memberFor } from '../../../../client/group/member.ts'
 import {
@@ -11,10 +14,11 @@ import {
 } from '../../../../core/ledger/record/status.ts'
 import { isDeclarable } from '../../../office/acts/declaration/declaration.ts'
 import { mayHold } from '../../../office/acts/disposal/hold.ts'
-import { findOffer } from '../../../office/acts/offers.ts'
+import type { Offer } from '../../../office/acts/offer.ts'
+import { findOffer, type OfferedAct, type Scopes } from '../../../office/acts/offers.ts'
 import { awaitsTotals, hasTooFewBallots } from '../../../office/acts/release/release.ts'
-import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
-import { awaitsAdministrator, type VacantSeat } from '../../../office/acts/succession.ts'
+import { selectAll } from '../../../office/acts/requests/subjects.ts'
+import type { VacantSeat } from '../../../office/acts/succession.ts'
 import { declaredAt } from '../ending.ts'
 import { liveAmong } from '../members.ts'
 import { needsOwnSignature } from '../paper/status.ts'
@@ -32,6 +36,14 @@ import {
   todo,
 } from './task.ts'
 
+/** Returns what the table offers this clerk. A clerk without a seat sees what the registrars can do. */
+function offerIn<A extends OfferedAct>(snapshot: ElectionSnapshot, act: A): Offer<Scopes[A]> | undefined {
+  const { joint, slowest, now } = snapshot
+  const registrar = isRegistrar(snapshot) ? snapshot.registrar : slowest?.registrars[0]
+  // The page of a meeting acts for all its motions.
+  return joint && findOffer(act, joint.roster ? selectAll(joint) : joint, { registrar, now })
+}
+
 /** Returns the elections of the group that need a declaration, or have one. */
 function toDeclare(snapshot: ElectionSnapshot): readonly Member[] {
   return jointMembers(snapshot).filter(isDeclarable)
@@ -45,9 +57,11 @@ export function lacksDeclaration(snapshot: ElectionSnapshot): boolean {
 /** The task exists from the start if the draft asks for a release, and otherwise only while the count waits. */
 export const release: TaskRule = (snapshot) => {
   // The decision about too few ballots includes the release.
-  if (findHeldUpPapers(snapshot.joint)) return undefined
+  if (offerIn(snapshot, 'count-others')?.ok) return undefined
 
-  const requests = requestsIn(snapshot, 'release')
+  const requests = requestsIn(snapshot, 'release').filter(
+    ({ waiting }) => waiting || offerIn(snapshot, 'release')?.ok,
+  )
   const isUnreleased = snapshot.members.some((member) => awaitsCount(member) && !member.releasedAt)
   const lacksPaper = isUnreleased && jointMembers(snapshot).some(awaitsTotals)
   if (requests.length > 0 || lacksPaper) {
@@ -76,14 +90,13 @@ export const declare: TaskRule = (snapshot) => {
   const asked = requests.filter(({ waiting }) => waiting)
   if (asked.length > 0) return signing(id, asked, snapshot)
 
+  const offer = requests[0] && offerIn(snapshot, 'declare')
+  if (offer?.ok)
+    return signing(offer.value.contests.some(({ ties }) => ties.length > 0) ? 'lot' : id, requests, snapshot)
+  // The task's page leads to the sealed ballots that must be opened first.
+  if (offer?.error.code === 'difference-open') return signing(id, requests, snapshot)
   const lacksPaper = members.some((member) => hasResult(member) && member.lacksPaperTotals)
-  // Each member of a sum can be ready before the whole. A refusal with a remedy is for the task's page to explain.
-  const { joint, now } = snapshot
-  const whole =
-    joint?.addsUp && requests[0] && findOffer('declare', joint, { now, registrar: requests[0].awaited[0] })
-  if (requests.length === 0 || (whole && !whole.ok && (lacksPaper || whole.error.remedy === undefined)))
-    return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
-  return signing(snapshot.hasTie ? 'lot' : id, requests, snapshot)
+  return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
 }
 
 export const print: TaskRule = (snapshot) => {
@@ -106,23 +119,23 @@ function isNeeded({ office, records }: VacantSeat): boolean {
 }
 
 export const successor: TaskRule = (snapshot) => {
-  const { vacancies = [], isRemoved } = snapshot
-  const orphaned = vacancies.filter((seat) => awaitsAdministrator(seat, snapshot.administrator))
-  if (orphaned.length > 0)
-    return orphaned.some(({ successors }) => successors.length > 0)
-      ? todo('successor')
-      : blocked('successor', 'no-successor')
+  const { joint, vacancies = [], isRemoved, registrar } = snapshot
+  const asker = { ...snapshot, registrar: isRemoved ? undefined : registrar }
+  const offer = joint && vacancies[0] && findOffer('successor', joint, asker)
+  if (offer?.ok && offer.value.office === 'administrator') return todo('successor')
 
   const requests = requestsIn(snapshot, 'succeed')
   if (requests.length > 0) return signing('successor', requests, snapshot)
+  if (!offer) return undefined
+  if (!offer.ok) {
+    // The other refusals say that the seat is for other officers to fill.
+    const isOwnSeat = offer.error.code === 'change-invalid' && offer.error.remedy === undefined
+    return isOwnSeat ? blocked('successor', 'no-successor') : undefined
+  }
 
-  const staffed = vacancies.filter(({ records, orphans }) => orphans.length < records.length)
-  if (staffed.length === 0 || !isRegistrar(snapshot) || isRemoved) return undefined
-  const open = staffed.filter(({ successors }) => successors.length > 0)
-  if (open.length === 0) return blocked('successor', 'no-successor')
   // A copy must name the present officers of its original.
   const isDue =
-    open.some(isNeeded) ||
+    vacancies.some((seat) => seat.successors.length > 0 && isNeeded(seat)) ||
     snapshot.members.every((member) => hasEndedWithoutResult(member) && member.isVotedOn)
   return optional(todo('successor'), !isDue)
 }

@@ -7,7 +7,7 @@ import { isRegistrarOf, type Member, type MemberWithCeremony } from '../../../..
 import type { GroupModel } from '../../../../client/group/model.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { AwaitedPeople } from '../../../office/acts/standing.ts'
-import type { VacantSeat } from '../../../office/acts/succession.ts'
+import type { VacantSeat, ValidatorDecisions } from '../../../office/acts/succession.ts'
 import {
   awaits,
   requestsOf,
@@ -91,8 +91,7 @@ export interface ElectionSnapshot extends GroupSelection {
   readonly exchanges?: readonly MemberWithCeremony[]
   /** The elections that are released and declared together: a poll, a meeting, or else the members. */
   readonly joint?: GroupModel | undefined
-  /** Whether a provisional result has a tie that only a lot can decide. */
-  readonly hasTie?: boolean
+  readonly decisions?: ValidatorDecisions | undefined
   /** The seats whose holders the validators have removed. */
   readonly vacancies?: readonly VacantSeat[] | undefined
   /** Whether the validators have removed this desk's registrar. */

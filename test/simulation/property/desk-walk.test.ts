@@ -1,14 +1,21 @@
 /**
  * Two clerks, the voters and the clock take random steps from a vote's publication to the deletion of its lists.
  * The desks are real, and share a ledger in memory. In each state, each listed task must be possible, the pages
- * must agree with what the people have done, and no page may fail. Desk, command and library must offer the same acts.
+ * must agree with what the people have done, and no page may fail. After each change of a record, desk, command and
+ * library must offer the same acts, and the ledger must take them.
+ *
+ * The walk has no ballot papers, corrections, return codes, log-ins, outages or vacant seats, and its draft allows no
+ * withdrawal or early closing. It sees the acts that need those only when they are refused.
  */
 
 import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import type { ChangeAct } from '../../../apps/office/acts/requests/changes.ts'
+import { memberFor } from '../../../client/group/member.ts'
 import { utf8 } from '../../../core/base/bytes.ts'
+import { without } from '../../../core/base/lists.ts'
 import { unwrap } from '../../../core/base/result.ts'
 import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
 import { credentialSecret } from '../../../core/election/voters/credentials.ts'
@@ -16,7 +23,6 @@ import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { closingOf, madeChanges } from '../../../core/ledger/record/course.ts'
 import { isRoster } from '../../../core/ledger/record/series.ts'
 import {
-  formatStatusKey,
   hasEnded,
   isBeforeClosing,
   isDraft,
@@ -36,6 +42,7 @@ import {
   PASSPHRASE,
 } from '../../support/desk/desk.ts'
 import { formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { type ActOffers, LibraryActs, PAPER_VOTER } from '../../support/desk/library-acts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import {
   type Answers,
@@ -48,7 +55,7 @@ import {
 } from '../../support/desk/plain-clerk.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { SECOND } from '../../support/desk/registrar.ts'
-import { assertSameOffers, openLibraryAt } from '../../support/desk/same-offers.ts'
+import { Doors, previewChange } from '../../support/desk/same-offers.ts'
 import { shows } from '../../support/desk/shows.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { officeTexts } from '../../support/desk/texts.ts'
@@ -65,6 +72,8 @@ const [STEPS_MAX, CLICKS_MAX] = [250, 24]
 /** The steps that a page offers without a main button. */
 const QUIET_STEPS =
   /^(?:letters#printed|spares#check|paper#take-over|put-away#(?!undo|until)|result#all|declaration#|destroy\?|spares\?.*request=)/
+/** The changes of plans that a clerk may sign. All others would end the walk early. */
+const CLOSING_CHANGES = ['move', 'shorten', 'close'] as const
 /** The page on which the other clerk saves the file that a page asks for. */
 const FILE_SOURCES: Readonly<Record<string, string>> = {
   compare: 'codes',
@@ -105,8 +114,15 @@ class Walk {
   readonly #electorates = new Map<string, Electorate>()
   /** The clerks and elections whose register is deleted. */
   readonly #deleted = new Set<string>()
+  /** The page of each clerk and election, as it was last opened. */
+  readonly #pages = new Map<string, DeskReply>()
   #crawled = ''
-  #compared = ''
+  /** The records at the last comparison of the doors, and the elections' offers then. */
+  #compared: readonly ElectionRecord[] = []
+  readonly #offers = new Map<string, ActOffers>()
+  /** The clerk who has ticked off a paper voter in the last step. */
+  #ticker: Clerk | undefined
+  #hasChangedPlans = false
   /** Whether a motion was signed before a voter changed. These clerks cancel nothing, so it must lapse. */
   #hasOutdatedMotion = false
 
@@ -122,6 +138,11 @@ class Walk {
   }
 
   async run(): Promise<void> {
+    await using library = new LibraryActs(
+      this.#clerks.map(({ scene }) => scene),
+      PEOPLE,
+    )
+    const doors = new Doors(library)
     this.#passTo(Date.now())
     await this.#publish()
     for (let step = 0; step < STEPS_MAX; step++) {
@@ -129,6 +150,7 @@ class Walk {
       // The desks' cached answers are outdated after this.
       this.#passTo(Date.now() + 2000)
       const tasks = await this.#check()
+      await this.#compareDoors(doors)
       if (tasks.length === 0 && this.#records().every(hasEnded))
         return assert.equal(this.#deleted.size, 2 * this.#electorates.size, 'a register is left')
       await this.#pick(this.#listSteps(tasks))()
@@ -183,6 +205,7 @@ class Walk {
       this.#kind === 'meeting'
         ? this.#hasOutdatedMotion || (records.length > 2 && records.slice(1).every(hasEnded))
         : open.every(({ voted }) => voted > 0) && (open.length === 0 || people.changed.length > 0)
+    const changes = CLOSING_CHANGES.filter((act) => this.#offers.get(uuid)![act].isPossible)
 
     const steps: readonly (readonly [weight: number | boolean, name: string, () => unknown])[] = [
       [tasks.length > 0 && 10, '', () => this.#perform(this.#pick(tasks))],
@@ -197,6 +220,11 @@ class Walk {
         mayChange && people.changed.length < 2 && 3,
         `${clerk.name} changes a voter`,
         () => this.#changeVoter(clerk, uuid),
+      ],
+      [
+        changes.length > 0 && open.length > 0 && !this.#hasChangedPlans && 2,
+        `${clerk.name} changes the closing`,
+        () => this.#changePlans(clerk, uuid, this.#pick(changes)),
       ],
       [
         this.#kind === 'election' && open.length > 0 && people.onPaper === 0 && 4,
@@ -277,10 +305,20 @@ class Walk {
     assertSucceeded(await clerk.browser.sign(assertSucceeded(preview)))
   }
 
+  /** Signs a change with the values that the desk suggests. The colleague then has it as a task. */
+  async #changePlans({ browser }: Clerk, uuid: string, act: ChangeAct): Promise<void> {
+    this.#hasChangedPlans = true
+    this.story.push(`    ${act}`)
+    const [member, offer] = [memberFor(ledger.recordOf(this.#chain, uuid)), this.#offers.get(uuid)![act]]
+    assert.ok(offer.isPossible)
+    assertSucceeded(await browser.sign(assertSucceeded(await previewChange(browser, member, act, offer))))
+  }
+
   async #tickOff(clerk: Clerk, election: string): Promise<void> {
     this.#electorates.get(election)!.onPaper++
+    this.#ticker = clerk
     assertSucceeded(
-      await clerk.browser.post('paper', { election, voter: await this.#find(clerk, election, 'Lea') }),
+      await clerk.browser.post('paper', { election, voter: await this.#find(clerk, election, PAPER_VOTER) }),
     )
   }
 
@@ -346,7 +384,9 @@ class Walk {
 
   /** Reads the tasks that an election's page lists as due or as to do. */
   async #listTasks(clerk: Clerk, uuid: string): Promise<readonly Task[]> {
-    const { text, page } = await clerk.browser.open(`election?election=${uuid}`)
+    const reply = await clerk.browser.open(`election?election=${uuid}`)
+    const { text, page } = reply
+    this.#pages.set(clerk.name + uuid, reply)
     if (!page.startsWith('election?')) return []
     const main = visibleHtml(text)
     this.#checkFacts(uuid, wordsIn(main))
@@ -409,20 +449,34 @@ class Walk {
     for (const clerk of IS_DEEP || isLast ? this.#clerks : [chosen])
       await this.#crawl(clerk, isWhole ? Infinity : 3)
     this.#crawled = state
-    await this.#compareDoors(chosen)
     return tasks
   }
 
-  /** The usual run compares the offers only if a status, a wait or the made changes differ from the last ones. */
-  async #compareDoors(clerk: Clerk): Promise<void> {
-    const state = this.#records()
-      .map((record) => [formatStatusKey(record), madeChanges(record).length, record.voted > 0])
-      .join()
-    if (!IS_DEEP && state === this.#compared) return
-    this.#compared = state
-    await using library = await openLibraryAt(clerk.scene)
-    const uuids = [...this.#electorates.keys()]
-    await assertSameOffers({ ...clerk, library }, uuids[this.story.length % uuids.length]!)
+  /** Compares the doors in each election whose record has changed. The usual run asks the clerks in turn. */
+  async #compareDoors(doors: Doors): Promise<void> {
+    const records = this.#records()
+    const changed = without(records, this.#compared).map(({ draft }) => draft.uuid)
+    const ticker = this.#ticker
+    this.#compared = records
+    this.#ticker = undefined
+
+    const clerks = IS_DEEP ? this.#clerks : [ticker ?? this.#clerks[this.story.length % 2]!]
+    for (const uuid of this.#electorates.keys()) {
+      const isChanged = this.#kind === 'meeting' || IS_DEEP ? changed.length > 0 : changed.includes(uuid)
+      if (!isChanged && !ticker) continue
+      const hasRoll = ledger.recordOf(this.#chain, uuid).roll !== undefined
+      for (const clerk of clerks) {
+        const hasRegister = hasRoll && !this.#deleted.has(clerk.name + uuid)
+        this.#offers.set(
+          uuid,
+          await doors.assertSameOffers(clerk, uuid, {
+            hasRegister,
+            hasTick: clerk === ticker,
+            page: this.#pages.get(clerk.name + uuid)!,
+          }),
+        )
+      }
+    }
   }
 
   /** Opens up to `most` pages about the vote, by the links of those that are open already. */

@@ -2,7 +2,6 @@
 
 import { strict as assert } from 'node:assert'
 import { TEXTS as VERDICT_TEXTS } from '../../../apps/locales/compiled/verdict.ts'
-import { hasOpenTie } from '../../../apps/office/acts/declaration/contests.ts'
 import { candidatesOf } from '../../../apps/office/acts/requests/subjects.ts'
 import { verifyDeclaration } from '../../../apps/office/documents/report/declaration.ts'
 import { withClient } from '../../../apps/office/network/connection.ts'
@@ -17,7 +16,6 @@ import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { drawnText } from '../../support/client/drawn-text.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { assertShows, naming } from '../../support/doors/outcomes.ts'
-import { aGroup } from '../../support/groups.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import {
@@ -111,15 +109,6 @@ describe('a ward that was copied before its poll was complete', () => {
   ] as const)
     it(`with other ${what} has no sum in the client, the table, the page and a declaration`, () => {
       const { chain, id, uuids, south } = aCountedPoll(answers, seats)
-      assert.equal(
-        hasOpenTie(
-          aGroup(
-            uuids.map((uuid) => recordOf(chain, uuid)),
-            'poll',
-          ),
-        ),
-        false,
-      )
       agreeOn(chain, uuids, declaring())
       const trust = { genesis: chain.genesis, networkId: chain.networkId }
       const reporter = { signal: () => new AbortController().signal, warn() {} }

@@ -16,7 +16,6 @@ import { vacanciesOf } from '../../../apps/office/acts/succession.ts'
 import { chooseExpiry } from '../../../apps/office/network/queries/later-decisions.ts'
 import { paperMembers, singleMember } from '../../../apps/office/network/queries/selection.ts'
 import { memberFor } from '../../../client/group/member.ts'
-import { modelOf } from '../../../client/group/model.ts'
 import type { CertifiedElection } from '../../../client/types.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
@@ -283,7 +282,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
             const due = dueTasks({
               now: chain.state.head.time,
               ...singleMember(election),
-              joint: modelOf(aGroup([record])),
+              joint: aGroup([record]),
               files,
               registrar,
               nameOf: toHex,
@@ -314,7 +313,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
         const due = dueTasks({
           ...election,
           now: chain.state.head.time,
-          joint: modelOf(aGroup([record])),
+          joint: aGroup([record]),
           decisions: chain.state,
           vacancies,
           files,

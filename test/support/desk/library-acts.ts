@@ -7,6 +7,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { OfferedAct } from '../../../apps/office/acts/offers.ts'
+import { CHANGE_ACTS } from '../../../apps/office/acts/requests/changes.ts'
 import {
   Administrator,
   type Change,
@@ -17,6 +18,7 @@ import {
   type Situation,
 } from '../../../apps/office/library/office.ts'
 import { type Member, memberFor } from '../../../client/group/member.ts'
+import { present } from '../../../core/base/present.ts'
 import type { CodedError } from '../../../core/base/result.ts'
 import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { pollIdIn } from '../../../core/ledger/record/poll-id.ts'
@@ -71,7 +73,7 @@ interface Subject {
 
 type Planner = (subject: Subject, offer: ActOffer) => Promise<Plan<unknown>>
 
-/** The table and the desk change all electorates of a poll together. */
+/** The desk changes all electorates of a poll together. */
 const wholeIdOf = ({ uuid }: Member): string => pollIdIn(uuid) ?? uuid
 
 const changing =
@@ -103,7 +105,7 @@ const onMotion =
     subject.registrar.planMotion(
       subject.id,
       { act, number: subject.motion },
-      { motions: await writeMotions(subject) },
+      present({ motions: await writeMotions(subject) }),
     )
 
 /** The library has no method for `correct` and `count-others`. A return key needs an election with return codes. */
@@ -203,10 +205,14 @@ export class LibraryActs implements AsyncDisposable {
     const id = member.isVotedOn ? uuid : member.membership!.id
 
     const situation = await registrar.situation(uuid)
-    const { release, declare } = (id === uuid ? situation : await registrar.situation(id)).acts
-    const { draft, correct, 'word-motion': wording } = (await administrator.situation(uuid)).acts
+    const askFor = async (other: string) =>
+      (other === uuid ? situation : await registrar.situation(other)).acts
+    const { release, declare } = await askFor(id)
+    const whole = await askFor(wholeIdOf(member))
+    const changes = Object.fromEntries(CHANGE_ACTS.map((act) => [act, whole[act]]))
+    const { draft, correct, 'word-motion': wording } = (await administrator.situation(wholeIdOf(member))).acts
     const ofChair = { draft, 'word-motion': wording, ...(correct!.isPossible && { correct }) }
-    const offers = { ...situation.acts, release, declare, ...ofChair } as ActOffers
+    const offers = { ...situation.acts, ...changes, release, declare, ...ofChair } as ActOffers
 
     const motion = Math.max(1, elections(this.#chain.state).length - 1)
     const known = { registrar, administrator, member, id, motion, voters: this.#voters }

@@ -5,12 +5,12 @@ import { join } from 'node:path'
 import type { OfferedAct } from '../../../apps/office/acts/offers.ts'
 import { CHANGE_KINDS, type ChangeAct } from '../../../apps/office/acts/requests/changes.ts'
 import { includesBytes } from '../../../apps/office/base/lists.ts'
-import type { PossibleAct, Situation } from '../../../apps/office/library/office.ts'
+import { type PossibleAct, Registrar, type Situation } from '../../../apps/office/library/office.ts'
 import type { Member } from '../../../client/group/member.ts'
 import { IS_DEEP } from '../basics/depth.ts'
 import { keyOf } from '../ledger/ledger-builders.ts'
 import { runCommand } from '../processes/command-line.ts'
-import type { DeskBrowser, DeskReply, DeskScene } from './desk.ts'
+import { type DeskBrowser, type DeskReply, type DeskScene, PASSPHRASE } from './desk.ts'
 import { type ActOffer, type ActOffers, type LibraryActs, ONLINE_VOTER } from './library-acts.ts'
 import { visibleHtml } from './page-rules.ts'
 import { DUE, offersIn, ownOffers, press, wordsIn } from './plain-clerk.ts'
@@ -20,6 +20,17 @@ import { officeTexts } from './texts.ts'
 
 /** Leaves out what the desk and a terminal write differently: case, punctuation and marks of direction. */
 const lettersIn = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '')
+
+/** Opens the registrar's key of a desk in the library. */
+export function openLibraryAt({ folder, peer }: DeskScene): Promise<Registrar> {
+  return Registrar.open({
+    genesisFile: join(folder, 'genesis.json'),
+    keyFile: join(folder, 'keys', 'registrar', 'registrar.key'),
+    passphrase: PASSPHRASE,
+    peers: [peer],
+    onWarning: () => {},
+  })
+}
 
 /** A registrar at a desk. */
 export interface RegistrarAtDesk {
@@ -212,7 +223,10 @@ export class Doors {
     const motion = offers['sign-motion']
     const about = offer.isPossible
       ? [status, waitsFor, motion.isPossible || motion.values.rule, act === 'strike' && hasTick]
-      : [offer.code, offer.values.rule, act in CHANGE_KINDS || offer.code === 'unknown-election' || status]
+      : [
+          offer.code,
+          offer.values.rule ?? offer.message.replaceAll(member.uuid, '').replaceAll(member.title, ''),
+        ]
     const { size } = this.#cases
     return this.#cases.add(`${act} ${about}`).size > size
   }

@@ -4,7 +4,6 @@ import type { Member } from '../../../../client/group/member.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
 import { currentRecords } from '../../../../client/queries/group.ts'
 import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
-import { haveSameQuestions } from '../../../../client/queries/same-questions.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
 import { type OpenTie, openTies, withLot } from '../../../../client/verdict/lots.ts'
@@ -103,11 +102,4 @@ export function narrowToContests(
   isKept: (contest: readonly Member[]) => boolean,
 ): GroupModel {
   return narrowGroup(group, group.contests.filter(isKept).flat())
-}
-
-/** Whether a provisional result has a tie that only a lot can decide. */
-export function hasOpenTie(group: GroupModel): boolean {
-  const due = narrowToContests(group, (contest) => contest.some(({ status }) => status === 'tallied'))
-  if (due.members.length === 0 || (group.addsUp && !haveSameQuestions(currentRecords(group)))) return false
-  return contestsOf(due).some(({ ties }) => ties.length > 0)
 }

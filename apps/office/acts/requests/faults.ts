@@ -35,7 +35,11 @@ export function sayFault({ code, values }: Fault): TranslatableMessage {
   const entry = say.fault[code] as (values?: object) => TranslatableMessage
   const word =
     typeof TEXTS.fault[code] === 'string' ? (say.fault[code] as TranslatableMessage) : entry(values)
-  return Object.assign((texts: Texts) => word(texts), { values: { rule: code, ...values } })
+  // Only English has the ledger's `detail`. Other desks show it among the folded details of the error.
+  const { detail } = (values ?? {}) as { readonly detail?: string }
+  return Object.assign((texts: Texts) => (texts === TEXTS && detail) || word(texts), {
+    values: { rule: code, ...values },
+  })
 }
 
 /** Refuses an act in one election. `frame` is the message that joins its name and the fault. */

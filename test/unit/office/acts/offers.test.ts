@@ -10,6 +10,8 @@ import {
   planChange,
   planOfferedChange,
 } from '../../../../apps/office/acts/requests/changes.ts'
+import { sayFault } from '../../../../apps/office/acts/requests/faults.ts'
+import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
 import { uuidsOf } from '../../../../apps/office/network/queries/records.ts'
 import { memberFor } from '../../../../client/group/member.ts'
 import { findChangeFault } from '../../../../core/ledger/changes/allowed.ts'
@@ -136,6 +138,13 @@ describe('the offers of changes', () => {
     const japanese = await loadTexts('ja')
     assert.ok(words!(japanese).includes(japanese.fault.tooFewToClose({ least: 3, voted: 0 })))
     assert.equal(values?.fault, findChangeFault(records[0]!, { kind: 'close' }, atSecond(14))?.detail)
+  })
+
+  it("word the ledger's sentence on wrong totals only in English", async () => {
+    const detail = 'question 1: more than 3 ballots can give'
+    const words = sayFault({ code: 'wrongTotals', values: { detail } })
+    const japanese = await loadTexts('ja')
+    assert.deepEqual([textOf(words), words(japanese)], [detail, japanese.fault.wrongTotals])
   })
 
   it('reach only the electorate that a command names, unless the poll has one ballot to change', () => {

@@ -30,8 +30,9 @@ import { privateKeyOf, recordOf, type TestChain } from '../ledger/ledger-builder
 import type { DeskScene } from './desk.ts'
 import { plainCodes } from './plain-codes.ts'
 
+export type ActName = OfferedAct | 'dispose'
 export type ActOffer = Situation['acts'][string]
-export type ActOffers = Readonly<Record<OfferedAct, ActOffer>>
+export type ActOffers = Readonly<Record<ActName, ActOffer>>
 
 /** The voters whom the acts name: one who never votes on paper, and one who may. */
 export const [ONLINE_VOTER, PAPER_VOTER] = ['Kai', 'Lea']
@@ -41,14 +42,14 @@ const MINUTE_MS = 60_000
 const NOT_TAKEN = 'bad-signature'
 
 /** The acts that share a method of the library. If one of them is on offer, the method takes that one. */
-const SAME_METHOD: readonly (readonly OfferedAct[])[] = [
+const SAME_METHOD: readonly (readonly ActName[])[] = [
   ['move', 'reopen'],
   ['close', 'count'],
   ['cancel', 'end', 'void'],
 ]
 
 /** The refusals that the table cannot foresee: the record names no striker, and has no roll of the next motion. */
-const UNFORESEEN: Readonly<Partial<Record<OfferedAct, string>>> = {
+const UNFORESEEN: Readonly<Partial<Record<ActName, string>>> = {
   'retract-strike': 'already-struck',
   'sign-motion': 'motion-outdated',
   'open-motion': 'motion-outdated',
@@ -109,7 +110,7 @@ const onMotion =
     )
 
 /** The library has no method for `correct` and `count-others`. A return key needs an election with return codes. */
-const PLANNERS: Readonly<Record<OfferedAct, Planner | undefined>> = {
+const PLANNERS: Readonly<Record<ActName, Planner | undefined>> = {
   correct: undefined,
   'count-others': undefined,
   'return-key': undefined,
@@ -163,7 +164,7 @@ export interface LibraryVisit extends AsyncDisposable {
   readonly situation: Situation
   readonly offers: ActOffers
   /** Checks that the library and the ledger take an act exactly if it is offered. Returns false after a refusal in `UNFORESEEN`. */
-  assertPlan(act: OfferedAct): Promise<boolean>
+  assertPlan(act: ActName): Promise<boolean>
 }
 
 /** The officers of some desks, in a program. */
@@ -232,7 +233,7 @@ export class LibraryActs implements AsyncDisposable {
     }
   }
 
-  async #assertPlan(act: OfferedAct, offer: ActOffer, planning: Promise<Plan<unknown>>): Promise<boolean> {
+  async #assertPlan(act: ActName, offer: ActOffer, planning: Promise<Plan<unknown>>): Promise<boolean> {
     const table = offer.isPossible ? `the table offers ${act}` : `the table refuses ${act} (${offer.message})`
     const plan = await planning.catch((error) =>
       error instanceof OfficeError ? error : Promise.reject(error),

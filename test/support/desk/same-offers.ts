@@ -2,7 +2,6 @@
 
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import type { OfferedAct } from '../../../apps/office/acts/offers.ts'
 import { CHANGE_KINDS, type ChangeAct } from '../../../apps/office/acts/requests/changes.ts'
 import { includesBytes } from '../../../apps/office/base/lists.ts'
 import { type PossibleAct, Registrar, type Situation } from '../../../apps/office/library/office.ts'
@@ -11,7 +10,13 @@ import { IS_DEEP } from '../basics/depth.ts'
 import { keyOf } from '../ledger/ledger-builders.ts'
 import { runCommand } from '../processes/command-line.ts'
 import { type DeskBrowser, type DeskReply, type DeskScene, PASSPHRASE } from './desk.ts'
-import { type ActOffer, type ActOffers, type LibraryActs, ONLINE_VOTER } from './library-acts.ts'
+import {
+  type ActName,
+  type ActOffer,
+  type ActOffers,
+  type LibraryActs,
+  ONLINE_VOTER,
+} from './library-acts.ts'
 import { visibleHtml } from './page-rules.ts'
 import { DUE, offersIn, ownOffers, press, wordsIn } from './plain-clerk.ts'
 import { shows } from './shows.ts'
@@ -128,9 +133,9 @@ const OVERVIEW_PROBES = {
   'count-others': asTask('count-others'),
   declare: asTask('declare'),
   successor: asTask('successor'),
-} satisfies Partial<Record<OfferedAct, Probe>>
+} satisfies Partial<Record<ActName, Probe>>
 
-const PROBES: Readonly<Record<OfferedAct, Probe>> = {
+const PROBES: Readonly<Record<ActName, Probe>> = {
   ...OVERVIEW_PROBES,
   'new-code': forVoter('lost'),
   'remove-voter': forVoter('remove'),
@@ -204,7 +209,7 @@ export class Doors {
         readOnce(ONLINE_VOTER, () => browser.post('all-voters', { election: uuid, search: ONLINE_VOTER })),
     }
 
-    for (const [act, probe] of Object.entries(PROBES) as [OfferedAct, Probe][]) {
+    for (const [act, probe] of Object.entries(PROBES) as [ActName, Probe][]) {
       const offer = offers[act]
       const isWhole = this.#noteCase(act, offer, visit) || IS_DEEP
       if (!isWhole && !(act in OVERVIEW_PROBES)) continue
@@ -218,7 +223,7 @@ export class Doors {
   }
 
   /** Notes an act's reason, or the status in which it is possible. Returns whether that case is new. */
-  #noteCase(act: OfferedAct, offer: ActOffer, { member, offers, hasTick }: Visit): boolean {
+  #noteCase(act: ActName, offer: ActOffer, { member, offers, hasTick }: Visit): boolean {
     const { status, waitsFor } = member
     const motion = offers['sign-motion']
     const about = offer.isPossible

@@ -1,7 +1,7 @@
 /** Why an enrolment server refuses an entry or a log-in. */
 
 import type { DeskRefusal, DeskRefusalCode } from '../../client/api/enrolment-messages.ts'
-import type { CodedError } from '../../core/base/result.ts'
+import type { CodedError, Result } from '../../core/base/result.ts'
 
 export class RejectedEntryError extends Error {
   override readonly name: string = 'RejectedEntryError'
@@ -11,13 +11,15 @@ export class RejectedEntryError extends Error {
     this.code = code
   }
 
-  static of({ code, detail }: CodedError<DeskRefusalCode>): RejectedEntryError {
-    return new RejectedEntryError(code, detail)
-  }
-
   get body(): DeskRefusal {
     return { code: this.code, message: this.message }
   }
+}
+
+/** Returns a result's value, or throws its refusal. */
+export function orReject<T>(result: Result<T, CodedError<DeskRefusalCode>>): T {
+  if (result.ok) return result.value
+  throw new RejectedEntryError(result.error.code, result.error.detail)
 }
 
 /** The HTTP status of each refusal. */

@@ -7,6 +7,7 @@
 import * as z from 'zod'
 import { isSigned, serverKeyBytes } from '../../client/enrolment/receipts.ts'
 import { fromHex, fromJson, toHex } from '../../core/base/bytes.ts'
+import { jsonFileText } from '../../core/base/text.ts'
 import { hasErrorCode } from '../../core/base/unknown.ts'
 import {
   PRIVATE_KEY_BYTES,
@@ -84,7 +85,7 @@ export async function createEnrolmentKey(
     signature,
     privateKey: toHex(privateKey),
   }
-  await writeNewFile(out, `${JSON.stringify(file, undefined, 2)}\n`, 0o600)
+  await writeNewFile(out, jsonFileText(file), 0o600)
 
   const name = nameOf(genesis, 'registrar', signingKey.publicKey)
   return { registrar: name, until, electionName: companionOf(record).series?.name ?? draft.name }

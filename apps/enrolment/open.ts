@@ -122,19 +122,12 @@ export async function openEnrolmentServer(
     })
 
   await makePrivateDirectory(settings.data)
-  const facts = await fetchFacts(settings, files, reporter, logger)
+  const withNetwork: WithNetwork = (use) => withNodes(settings, files, reporter, use)
+  const facts = await fetchFacts(settings, withNetwork, reporter, logger)
   const registrar = registrarOf(facts, files.key)
-  const options: EnrolmentOptions = {
-    ...files,
-    ...facts,
-    voters: scaleVoters(facts, files),
-    settings,
-    registrar,
-  }
+  const options = { ...files, ...facts, voters: scaleVoters(facts, files), settings, registrar }
 
   const database = await openLevelDatabase(join(settings.data, 'entries'))
-  const withNetwork = <T>(use: (client: Client) => Promise<T>): Promise<T> =>
-    withNodes(settings, files, reporter, use)
   const ask = (): Promise<boolean> =>
     withNetwork(async (client) =>
       (await fetchEnrolled(client, settings.election)).every(hasEndedWithoutResult),
@@ -173,19 +166,17 @@ export function registrarOf({ registrars }: ElectionFacts, key: EnrolmentSigner)
   )
 }
 
+type WithNetwork = <T>(use: (client: Client) => Promise<T>) => Promise<T>
+
 async function fetchFacts(
-  settings: EnrolmentSettings,
-  files: ServerFiles,
+  { data, election }: EnrolmentSettings,
+  withNetwork: WithNetwork,
   reporter: Pick<Reporter, 'signal'>,
   logger: Logger,
 ): Promise<ElectionFacts> {
-  const { data, election } = settings
-  const ask = (): Promise<ElectionFacts | undefined> =>
-    withNodes(settings, files, reporter, (client) => readFacts(client, election))
-
   const saved = await loadFacts(data, election)
   for (let isTold = false; ; isTold = true) {
-    const facts = await ask().catch((error: unknown) => {
+    const facts = await withNetwork((client) => readFacts(client, election)).catch((error: unknown) => {
       // The client's failures are no `OfficeError`. Saved facts never overrule a refusal of the present ones.
       const isRefused = error instanceof OfficeError && error.code !== 'no-peer'
       if (saved === undefined || isRefused) throw error

@@ -81,7 +81,7 @@ export async function startEnrolmentServer(
   { database, logger, casting, cancellation, now = Date.now }: EnrolmentDependencies,
 ): Promise<RunningEnrolmentServer> {
   const { settings, key } = options
-  const { address, provider: idp } = settings
+  const { address, contact, confirmation, provider: idp } = settings
   const terms = buildTerms(settings, options)
   const people = new VoterIndex(options.voters, terms.person, terms.assignsAddresses)
   const book = await openStore(database, people, terms, logger)
@@ -93,16 +93,9 @@ export async function startEnrolmentServer(
   const provider = providerOf(settings, options)
   const keys = await startKeyCache(book, provider, logger)
 
-  const { electionName, registrar, mailPassword: password } = options
-  const { contact, confirmation } = settings
+  const { registrar, mailPassword: password } = options
   const { network, election, opensAt, closesAt, acceptsSessions } = terms
-  const messages = buildMailerOptions(confirmation, {
-    electionName,
-    registrar,
-    contact,
-    password,
-    acceptsSessions,
-  })
+  const messages = buildMailerOptions(confirmation, { ...options, contact, password, acceptsSessions })
   const addressee: AddresseeLookup = async (id) => {
     const stored = await book.get(id)
     const index = stored && voterIndexOf(people, stored.entry)
@@ -226,13 +219,14 @@ async function openStore(
 /** Starts the HTTP server for voters, and the metrics server if the settings name an address for it. */
 async function serve(
   enrolment: EnrolmentServer,
-  { listen, address, certificate, certificateKey, metrics }: EnrolmentSettings,
+  settings: EnrolmentSettings,
   metered: MeteredServer,
   logger: Logger,
 ): Promise<RunningServer> {
+  const { metrics } = settings
   const observed = metrics === undefined ? undefined : await serveMetrics(metrics, metered)
   try {
-    const options = { listen: parseListenAddress(listen)!, address, certificate, certificateKey }
+    const options = { ...settings, listen: parseListenAddress(settings.listen)! }
     const { port, stop } = await startServer(enrolment, options, { count: metered.count, logger })
     return { port, stop: async () => void (await Promise.all([stop(), observed?.stop()])) }
   } catch (error) {
@@ -256,7 +250,7 @@ export interface CancellationOptions {
 }
 
 /** Asks at intervals until the election is cancelled, and then tells the server. `signal` ends the watch. */
-export async function watchForCancellation(
+async function watchForCancellation(
   { ask, pauseMs = CANCELLATION_PAUSE_MS }: CancellationOptions,
   enrolment: EnrolmentServer,
   { logger, signal }: { readonly logger: Logger; readonly signal: AbortSignal },

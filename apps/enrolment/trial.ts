@@ -4,7 +4,7 @@
  */
 
 import type { DeskNotice } from '../../client/api/enrolment-messages.ts'
-import { compact, countWhere, mapAsync } from '../../core/base/lists.ts'
+import { compact, countWhere, mapAsync, without } from '../../core/base/lists.ts'
 import { listText, reasonOf } from '../../core/base/text.ts'
 import { readTlsCertificate } from '../../node/web-host/tls-certificate.ts'
 import { keyGapWarnings } from '../office/base/diagnostics/key-gap.ts'
@@ -46,17 +46,19 @@ export async function trySettings(
   const files = await tryServerFiles(settings)
   if ('faults' in files) return files.faults.map((fault) => ({ about: 'files', ...problem(fault) }))
 
-  const trials: readonly (readonly [SettingsCheck['about'], () => Promise<readonly TrialResult[]>])[] = [
-    ['voters', async () => checkVoters(settings, files)],
-    ['network', () => tryNetwork(settings, files, reporter)],
-    ['provider', () => tryProvider(settings, files)],
-    ['certificate', () => tryCertificate(settings)],
-    ['mail', () => tryMail(settings, files)],
-    ['desks', () => tryOtherServers(settings, files)],
-  ]
+  const trials: Partial<Record<SettingsCheck['about'], () => Promise<readonly TrialResult[]>>> = {
+    voters: async () => checkVoters(settings, files),
+    network: () => tryNetwork(settings, files, reporter),
+    provider: () => tryProvider(settings, files),
+    certificate: () => tryCertificate(settings),
+    mail: () => tryMail(settings, files),
+    desks: () => tryOtherServers(settings, files),
+  }
 
-  const results = await mapAsync(trials, async ([about, attempt]) =>
-    (await attempt().catch((error: unknown) => [problem(error)])).map((outcome) => ({ about, ...outcome })),
+  const results = await mapAsync(Object.entries(trials), async ([about, attempt]) =>
+    (await attempt().catch((error: unknown) => [problem(error)])).map(
+      (outcome) => ({ about, ...outcome }) as SettingsCheck,
+    ),
   )
   return results.flat()
 }
@@ -104,12 +106,12 @@ function checkVoters(
 
 /** Warns if voters have no valid e-mail address, because they then get no confirmation. */
 function checkAddresses({ voters, lines }: VoterList): readonly TrialResult[] {
-  const without = lines.filter((_, index) => extractAddress(voters[index]!.email ?? '') === undefined)
-  if (without.length === 0) return []
+  const lacking = lines.filter((_, index) => extractAddress(voters[index]!.email ?? '') === undefined)
+  if (lacking.length === 0) return []
   return [
     warning(
-      `voters without a valid e-mail address: ${without.length} of ${voters.length}, ` +
-        `the first in line ${without[0]}; they get no confirmation, so complete the list, ` +
+      `voters without a valid e-mail address: ${lacking.length} of ${voters.length}, ` +
+        `the first in line ${lacking[0]}; they get no confirmation, so complete the list, ` +
         'or send letters to those that enrolment status --unconfirmed lists',
     ),
   ]
@@ -181,9 +183,7 @@ async function tryProvider(settings: EnrolmentSettings, files: ServerFiles): Pro
 
   const imposture = findImposture(provider, claims)
   const needsVerified = claims.includes('email') && provider.assignsAddresses !== true
-  const unknown = claims.filter(
-    (claim) => description.claims !== undefined && !description.claims.includes(claim),
-  )
+  const unknown = without(claims, description.claims ?? claims)
 
   return compact([
     fine(

@@ -21,6 +21,7 @@ import { oneLine } from '../../office/base/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { fetchMember } from '../../office/network/queries/members.ts'
 import { mayNamePapers } from '../../office/network/queries/papers.ts'
+import { canHaveResult } from '../../office/network/queries/records.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
@@ -139,26 +140,21 @@ async function explainMissingRoll(
 
   const tickets = await mapAsync(enrolled.entry.tickets, async ({ election, credential }) => {
     const exchange = await fetchMember(client, election)
-    const { roll, closesAt, reason } = exchange
-    const isOnRoll = roll !== undefined && (await client.voter(election, fromHex(credential)!)).isOnRoll
     return {
-      isOnRoll,
-      isHeld: !hasEndedWithoutResult(exchange),
-      hasRoll: roll !== undefined,
-      closesAt,
-      reason,
+      exchange,
+      isOnRoll: exchange.roll && (await client.voter(election, fromHex(credential)!)).isOnRoll,
     }
   })
 
-  const held = tickets.filter(({ isHeld }) => isHeld)
-  if (held.length === 0) throw abandonedError(`the exchange of election ${uuid}`, tickets[0]?.reason)
+  const held = tickets.filter(({ exchange }) => canHaveResult(exchange))
+  if (held.length === 0) throw abandonedError(`the exchange of election ${uuid}`, tickets[0]?.exchange.reason)
   const ticketOnRoll = held.find(({ isOnRoll }) => isOnRoll)
   if (ticketOnRoll !== undefined)
     return missing(
       'but you are enrolled: your entry is on the roll of the exchange, ' +
-        `which ends on ${localTime(ticketOnRoll.closesAt)}. Look again after that`,
+        `which ends on ${localTime(ticketOnRoll.exchange.closesAt)}. Look again after that`,
     )
-  return held.some(({ hasRoll }) => !hasRoll)
+  return held.some(({ exchange }) => exchange.roll === undefined)
     ? notYet
     : new OfficeError(
         'unknown-credential',

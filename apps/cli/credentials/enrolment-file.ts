@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { jsonOf } from '../../../core/base/bytes.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { jsonFileText } from '../../../core/base/text.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { ignoring, ofFile } from '../../office/base/error.ts'
 import { readText, replaceFile } from '../../office/base/files/read-write.ts'
@@ -104,6 +105,5 @@ export async function loadEarlierEntry(credential: string, election: string): Pr
 }
 
 export async function writeEnrolmentFile(credential: string, file: EnrolmentFile): Promise<void> {
-  const text = JSON.stringify({ psephos: 'enrolment', ...file }, null, 2)
-  await replaceFile(enrolmentPath(credential), `${text}\n`, 0o600)
+  await replaceFile(enrolmentPath(credential), jsonFileText({ psephos: 'enrolment', ...file }), 0o600)
 }

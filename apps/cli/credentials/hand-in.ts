@@ -130,8 +130,7 @@ export async function setAside(
 
 /** Orders the enrolment servers so that the one after `last` comes first. */
 export function serversAfter(servers: readonly string[], last: string | undefined): readonly string[] {
-  const next = last === undefined ? 0 : servers.indexOf(last) + 1
-  return rotate(servers, next)
+  return rotate(servers, servers.indexOf(last ?? '') + 1)
 }
 
 const REASONS: Readonly<Record<DeskFailure['code'], string>> = {

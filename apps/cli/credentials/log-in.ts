@@ -80,18 +80,16 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
     throw usageError(
       `${out} is your credential for another choice; to change it, log in again with another --out`,
     )
-  if (earlier !== undefined && earlier.receipts.length > 0 && earlier.failedAt === undefined)
-    return printHandedIn(out, earlier, context)
+  if (earlier?.receipts.length && earlier.failedAt === undefined) return printHandedIn(out, earlier, context)
 
   await withVoterNetwork(options, context, async ({ client, trust }) => {
     const logIn = serversAfter(options.logIn, earlier?.failedAt ?? earlier?.begunAt)
     const server = await chooseServer(logIn, uuid, toHex(trust.networkId), context)
     const resumed =
       earlier?.failedAt === undefined && earlier?.begunAt === server.address ? earlier : undefined
-    if (earlier !== undefined && resumed === undefined) await setAside(out, earlier, context)
+    if (resumed) context.show(`${out} has your credential already, so this log-in goes on with it`)
+    else if (earlier) await setAside(out, earlier, context)
     const file = resumed ?? (await prepareEntry(client, options, server, context))
-    if (resumed !== undefined)
-      context.show(`${out} has your credential already, so this log-in goes on with it`)
 
     const first = await fetchFirstMember(client, uuid)
     await printCustody(client, first.uuid, context)
@@ -188,7 +186,15 @@ async function enrolAtServer(
   const redirects = await openRedirectServer(file.nonce, options.port)
   try {
     const logInUrl = logInAddress(address, file.nonce, redirects.address)
-    await showLogInUrl(logInUrl, notice, options, context)
+    context.show(
+      options.open && (await openBrowser(logInUrl))
+        ? `Log in with ${notice.provider}: your browser shows the page. This is its address:`
+        : `Log in with ${notice.provider}: open this address in a browser on this machine.`,
+    )
+    context.show(`\n  ${logInUrl}\n`)
+    context.show(
+      `You can do that until ${localTime(notice.closesAt)}. Ctrl+C stops; the same command goes on later.`,
+    )
 
     const logIn = { entry: JSON.stringify(file.entry), server: address, notice, given: options.logIn }
     return await completeLogIn(logIn, {
@@ -207,22 +213,6 @@ async function enrolAtServer(
   } finally {
     await redirects.close()
   }
-}
-
-async function showLogInUrl(
-  logInUrl: string,
-  { provider, closesAt }: DeskNotice,
-  { open }: LogInCommandOptions,
-  { show }: CommandContext,
-): Promise<void> {
-  const isShown = open && (await openBrowser(logInUrl))
-  show(
-    isShown
-      ? `Log in with ${provider}: your browser shows the page. This is its address:`
-      : `Log in with ${provider}: open this address in a browser on this machine.`,
-  )
-  show(`\n  ${logInUrl}\n`)
-  show(`You can do that until ${localTime(closesAt)}. Ctrl+C stops; the same command goes on later.`)
 }
 
 /**

@@ -9,9 +9,11 @@ import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { LogInResult } from '../../../client/enrolment/log-in.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { limitHttpSocketsAndRequests } from '../../../network/http/server-limits.ts'
 import { ServerCloser } from '../../../node/system/http/server-closer.ts'
 import { OfficeError } from '../../office/base/error.ts'
+import { readAtMost } from '../../office/base/files/read-write.ts'
 
 export interface RedirectServer {
   /** Where the enrolment server sends the voter's browser after the log-in. */
@@ -23,12 +25,11 @@ export interface RedirectServer {
   close(): Promise<void>
 }
 
-/** Maximum length of a request's body, which has a reference or the code of a refusal. */
-const BODY_LENGTH_MAX = 32_768
+/** Maximum size of a request's body, which has a reference or the code of a refusal. */
+const BODY_BYTES_MAX = 32_768
 
 /** The refusal code for a log-in whose nonce differs from this device's nonce. */
 export const OTHER_NONCE = 'other-nonce'
-const FOREIGN: LogInResult = { refused: OTHER_NONCE }
 
 /** Reads the result of a log-in from a URL fragment, or from a whole URL that the user pasted. */
 export function findLogInResult(text: string, nonce: string): LogInResult | undefined {
@@ -38,7 +39,9 @@ export function findLogInResult(text: string, nonce: string): LogInResult | unde
   if (name === 'log-in-refused') return { refused: value }
   // Check the nonce. A cheating enrolment server could redirect the voter to an honest server with a nonce
   // that the cheating server chose. The token of that log-in must not be sent to the cheating server.
-  return value.startsWith(`${nonce}.`) ? { reference: value.slice(nonce.length + 1) } : FOREIGN
+  return value.startsWith(`${nonce}.`)
+    ? { reference: value.slice(nonce.length + 1) }
+    : { refused: OTHER_NONCE }
 }
 
 /** Starts the local web server for log-ins with this nonce. `port` 0 means any free port. */
@@ -54,18 +57,9 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
     if (request.url !== path) return answer(response, 404, 'text/plain', 'Nothing is here.')
     if (request.method !== 'POST') return answerWithPage(response)
 
-    let body = ''
-    try {
-      for await (const chunk of request.setEncoding('utf8')) {
-        body += chunk
-        if (body.length > BODY_LENGTH_MAX) break
-      }
-    } catch {
-      // The browser closed the connection, so there is nobody to answer.
-      return
-    }
-
-    const result = body.length > BODY_LENGTH_MAX ? undefined : findLogInResult(body, nonce)
+    // The browser may close the connection at any time.
+    const body = await readAtMost(request, BODY_BYTES_MAX).catch(ignoreError)
+    const result = body && findLogInResult(new TextDecoder().decode(body), nonce)
     if (result === undefined) return answer(response, 400, 'text/plain', 'This is no log-in.')
     results.push(result)
     answer(response, 200, 'text/plain', '')

@@ -187,7 +187,7 @@ function filesText(
         ? `public: the roll${mayBePoll ? ', which a poll refuses' : ''}`
         : 'public: publish it with',
     ],
-  ] as const
+  ]
 
   const publish = publishCommand(election, roll, context.given)
   const show = shell`psephos election show ${election} ${context.given.network}`
@@ -195,7 +195,7 @@ function filesText(
     ? [`${CODES_OF_POLLS}. To see whether this is a poll:`, `  ${show}`]
     : ['Publish the roll:', `  ${publish}`]
   return [
-    indent(pairs(rows.flatMap(([path, text]) => (path === undefined ? [] : [[path, text] as const])))),
+    indent(pairs(rows.filter((row): row is [string, string] => row[0] !== undefined))),
     inPipe(`    ${publish}`, ...notes),
     atTerminal(...notes, ...next),
   ]

@@ -37,16 +37,16 @@ export async function runRoll(
   const list = await confirmListInUse({ ...options, isByWords: options.mapping === undefined }, context)
   const made = await makeRolls(files, { ...options, list: list! }, context)
 
-  const { enrolled, eligible, desks: registrars, electionName, faults, missing, byLetter } = made
+  const { enrolled, eligible, desks: registrars, electionName, faults, missing, byLetter, papers } = made
   context.say(
     `${enrolled} of ${eligible} voters have enrolled for "${electionName}". ` +
       `Enrolment servers: ${listText(registrars)}.`,
     byLetter !== 0 && `${context.count(byLetter, 'other has', 'others have')} a letter.`,
     ...faults.map((fault) => `! ${faultText(fault)}`),
-    ...(made.papers ? papersText(made, made.papers, context) : rollsText(made, context)),
+    ...(papers ? papersText(made, papers, context) : rollsText(made, context)),
     missing !== undefined && missingText(missing, made, context),
-    made.papers
-      ? shell`  psephos roll publish ${made.election} ${made.papers.registers} --voters ${options.voters!} ` +
+    papers
+      ? shell`  psephos roll publish ${made.election} ${papers.registers} --voters ${options.voters!} ` +
           shell`--missing omit ${context.given.registrar}`
       : atTerminal(...publishingText(made, context)),
   )

@@ -68,15 +68,16 @@ export async function runCheck(
     warnOfProblems(context, plan)
     if (plan.series) return reportPapers(election, plan, context)
 
+    const checked = plan.rolls[0]!
     const {
       member: { registrarThreshold },
       roll,
       isExchanged,
       isPublished,
       isAccepted,
-    } = plan.rolls[0]!
-    const signers = namesOf(genesis, 'registrar', plan.rolls[0]!.signers)
-    const sound = printSoundRoll(file, plan.rolls[0]!, context)
+    } = checked
+    const signers = namesOf(genesis, 'registrar', checked.signers)
+    const sound = printSoundRoll(file, checked, context)
 
     if (isExchanged)
       context.say(`It follows from the exchanges of election ${election}: their archives were verified here.`)
@@ -126,18 +127,16 @@ export async function runSign(
   keepHeapSmall()
   const content = mayNamePapers(id) ? undefined : await readRoll(file)
   await withOffice('registrar', options, context, async (session) => {
-    const signer = { key: options.key, signingKey: session.key }
     const ask = async (fact: string) =>
       (await context.confirms([fact], 'Do these ballots still count?')) ? 'count' : 'void'
     const plan = await planFile(session.client, id, options, context, async (input) =>
       planSettledRolls(session, id, file, {
         ...input,
         registrar: session.key.publicKey,
-        signer,
+        signer: { key: options.key, signingKey: session.key },
         content,
         earlierPaper: options.earlierPaper ?? (context.ask && ask),
         paperList: await openPaperList(id, options, context),
-        voters: options.voters,
       }),
     )
     if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!)
@@ -153,8 +152,8 @@ export async function runSign(
       accepting: options,
       input: adviseFiles(plan, context),
     }
-    const { outcome } = await runAct({ view: ROLL.view, sign }, plan, session, context, asking)
-    const { rolls, strikes } = outcome
+    const { rolls, strikes } = (await runAct({ view: ROLL.view, sign }, plan, session, context, asking))
+      .outcome
     if (strikes) context.say('', ...strikes)
     else adviseCarry(plan, options, context)
 
@@ -175,7 +174,8 @@ function adviseCarry(
   const files = ['--register', earlier.register, '--old-register', oldRegister!]
   const others = [...otherRegisters, ...register.slice(1)]
   if (others.length > 0) files.push('--other-registers', ...others)
-  if (paperList) files.push('--paper-list', paperList, ...(voters ? ['--voters', voters] : []))
+  if (paperList) files.push('--paper-list', paperList)
+  if (paperList && voters) files.push('--voters', voters)
   context.say(
     'The copy takes strikes once it has its roll and its key. Then sign those of the earlier paper voters:',
     shell`  psephos roll carry ${elections[0]!} ${files} ${context.given.key} ${context.given.network}`,

@@ -232,16 +232,13 @@ export class EntryStore {
   /** Takes the next batch from the queue. A batch has at most one entry for each person and each ticket. */
   #nextBatch(): readonly Waiting[] {
     const busy = new Set<number | string>()
-    const batch: Waiting[] = []
-    const later: Waiting[] = []
-    for (const waiting of this.#waiting) {
-      const marks = [waiting.entry.place, ...credentialsIn(waiting.entry.entry)]
-      if (includesAny(busy, marks)) later.push(waiting)
-      else batch.push(waiting)
+    const batch = this.#waiting.filter(({ entry }) => {
+      const marks = [entry.place, ...credentialsIn(entry.entry)]
+      const isFree = !includesAny(busy, marks)
       for (const mark of marks) busy.add(mark)
-    }
-
-    this.#waiting = later
+      return isFree
+    })
+    this.#waiting = without(this.#waiting, new Set(batch))
     return batch
   }
 
@@ -277,10 +274,7 @@ export class EntryStore {
     readonly result: StoreOutcome
     readonly changes: readonly BatchOperation[]
   } {
-    const refuse = (result: StoreOutcome): { result: StoreOutcome; changes: readonly BatchOperation[] } => ({
-      result,
-      changes: [],
-    })
+    const refuse = (result: StoreOutcome) => ({ result, changes: [] })
 
     const current = this.#people.get(index)
     const isAgain = this.standing(index) === nonce

@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto'
 import { rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/bytes.ts'
-import { compact } from '../../../core/base/lists.ts'
+import { compact, without } from '../../../core/base/lists.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { StorageError } from '../../../storage/errors.ts'
 import { copyLevelDatabase } from '../../../storage/level-copy.ts'
@@ -28,7 +28,7 @@ import { type IndexedVoter, VoterIndex } from './people.ts'
 import { buildTerms } from './terms.ts'
 
 /** Calls `use` with an enrolment server's list of voters and its stored entries. */
-export async function withRecords<T>(
+async function withRecords<T>(
   settings: EnrolmentSettings,
   use: (people: VoterIndex, store: EntryStore) => Promise<T>,
 ): Promise<T> {
@@ -88,15 +88,9 @@ export async function readStatus(
   { missing, letters, unconfirmed }: StatusOptions,
 ): Promise<EnrolmentCounts> {
   return withRecords(settings, async (people, store) => {
-    const isEnrolled = ({ place: index }: IndexedVoter): boolean => store.standing(index) !== undefined
-
-    if (missing !== undefined)
-      await writePeople(
-        missing,
-        people,
-        people.all.filter((person) => !isEnrolled(person)),
-      )
-    if (letters !== undefined) await writePeople(letters, people, people.all.filter(isEnrolled), store)
+    const enrolled = people.all.filter(({ place }) => store.standing(place) !== undefined)
+    if (missing !== undefined) await writePeople(missing, people, without(people.all, new Set(enrolled)))
+    if (letters !== undefined) await writePeople(letters, people, enrolled, store)
 
     const untold = await findByNotice('refused', people, store)
     const waiting = await findByNotice('waiting', people, store)

@@ -23,11 +23,6 @@ export function exportTime({ exportedAt }: EvidenceHead, receivedAt: number): nu
   return Math.min(exportedAt, receivedAt)
 }
 
-/** Whether `head` was exported before `other`. */
-export function isOlder(head: EvidenceHead, other: EvidenceHead): boolean {
-  return head.exportedAt < other.exportedAt
-}
-
 /**
  * Returns warnings about evidence files that are missing, or were exported too early.
  * `heads` covers all files, including those whose terms differ from `terms`.

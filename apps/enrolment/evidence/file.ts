@@ -222,6 +222,6 @@ function parseJson(path: string, text: string): unknown {
   }
 }
 
-function invalidFileError(file: string, reason: string): Refusal {
+export function invalidFileError(file: string, reason: string): Refusal {
   return new Refusal('evidence-invalid', say.evidence.invalid({ file, reason }))
 }

@@ -15,13 +15,12 @@ import { indexBy } from '../../../core/base/collections.ts'
 import { sortByText } from '../../../core/base/lists.ts'
 import { parseAnyBallot } from '../../../core/election/formats/ballot-json.ts'
 import { pathExists } from '../../../node/home/home.ts'
-import { say } from '../../office/base/diagnostics/message.ts'
-import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { readInput, writeNewFile } from '../../office/base/files/read-write.ts'
 import { readEntry, TICKET } from '../entries/entry.ts'
 import { LONE_BALLOTS_BYTES_MAX } from '../limits.ts'
 import type { VerifiedEntry } from './conflicts.ts'
 import type { EntryVerifier } from './entry-verifier.ts'
+import { invalidFileError } from './file.ts'
 
 const FILE = z.array(TICKET.refine(({ ballot = '' }) => parseAnyBallot(ballot).ok))
 
@@ -90,10 +89,7 @@ export async function readLoneBallots(directory: string): Promise<readonly Hande
   const path = fileIn(directory)
   if (!(await pathExists(path))) return []
 
-  const parsed = FILE.safeParse(fromJson(await readInput(path, LONE_BALLOTS_BYTES_MAX)))
-  if (parsed.success) return parsed.data
-  throw new Refusal(
-    'evidence-invalid',
-    say.evidence.invalid({ file: path, reason: 'is damaged; copy it again' }),
-  )
+  const { data } = FILE.safeParse(fromJson(await readInput(path, LONE_BALLOTS_BYTES_MAX)))
+  if (data) return data
+  throw invalidFileError(path, 'is damaged; copy it again')
 }

@@ -152,7 +152,11 @@ export async function mergeChoices(
   const provider = new ProviderKeys(keys, files.length === 1 ? LONE_FILE_TRIES_MAX : undefined)
   const verifier = createEntryVerifier(new EntryCheck(terms, people, provider, allotPapers(terms, voters)))
 
-  const faults: MergeWarning[] = [...warnOfSessions(terms), ...differing, ...unknownKeys]
+  const detail = `the servers have set acceptsSessions, so ${SESSIONS_RISK}`
+  const faults: MergeWarning[] = terms.acceptsSessions
+    ? [{ code: 'sessions-accepted', detail, people: [] }]
+    : []
+  faults.push(...differing, ...unknownKeys)
   let done = 0
   for (const [index, file] of files.entries())
     faults.push(...(await verifyFile(verifier, file, index, () => onEntry?.(++done))))
@@ -216,7 +220,9 @@ async function verifyFile(
   const replaced = new Set<IndexedVoter>()
   for await (const [verified, stored] of verifier.readFile(path)) {
     const problem = typeof verified === 'string' ? verified : verified.problem
-    if (problem !== undefined) countReason(refused, quoted(problem))
+    const reason = problem && quoted(problem)
+    if (reason)
+      addTo(refused, refused.has(reason) || refused.size < FILE_NOTES_MAX ? reason : 'other reasons')
     if (typeof verified !== 'string') {
       verified.files.add(file)
       if (stored.hasReplaced === true) replaced.add(verified.person)
@@ -238,11 +244,6 @@ async function verifyFile(
     ...warnAbout(namesInListOrder(replaced), { code: 'entries-replaced', desk: head.registrar, detail }),
     ...refusals,
   ]
-}
-
-function warnOfSessions({ acceptsSessions }: EnrolmentTerms): readonly MergeWarning[] {
-  const detail = `the servers have set acceptsSessions, so ${SESSIONS_RISK}`
-  return acceptsSessions === true ? [{ code: 'sessions-accepted', detail, people: [] }] : []
 }
 
 function sourceOf(head: EvidenceHead, isCounting: boolean): EvidenceSource {
@@ -292,10 +293,6 @@ async function selectCountingFiles(
  */
 export async function verifyEvidence(path: string): Promise<void> {
   for await (const _ of readEntries(path));
-}
-
-function countReason(counts: Map<string, number>, reason: string): void {
-  addTo(counts, counts.has(reason) || counts.size < FILE_NOTES_MAX ? reason : 'other reasons')
 }
 
 /** Returns the election name that appears in the most files. */

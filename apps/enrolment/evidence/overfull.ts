@@ -8,7 +8,7 @@
  * of the voters' page choose a new group on each attempt.
  */
 import { groupBy, minOf } from '../../../core/base/collections.ts'
-import { intersect, without } from '../../../core/base/lists.ts'
+import { intersect, sortBy, without } from '../../../core/base/lists.ts'
 import type { ExchangeTerms } from '../../../core/election/exchange/exchange.ts'
 import { MAX_MIXED, MAX_VOTERS } from '../../../core/ledger/limits.ts'
 import { type EnrolmentTerms, indexExchanges } from '../entries/terms.ts'
@@ -58,14 +58,8 @@ export function capGroups(
  * first.
  */
 function orderByTurns(entries: readonly VerifiedEntry[]): readonly VerifiedEntry[] {
-  const seen = new Map<string, number>()
-  return entries
-    .toSorted((a, b) => a.issuedAt - b.issuedAt || a.person.place - b.person.place)
-    .map((entry) => {
-      const turn = seen.get(entry.client) ?? 0
-      seen.set(entry.client, turn + 1)
-      return { entry, turn }
-    })
-    .sort((a, b) => a.turn - b.turn)
-    .map(({ entry }) => entry)
+  const earliestFirst = entries.toSorted((a, b) => a.issuedAt - b.issuedAt || a.person.place - b.person.place)
+  const byServer = [...groupBy(earliestFirst, ({ client }) => client).values()]
+  const turns = new Map(byServer.flatMap((own) => own.map((entry, turn) => [entry, turn] as const)))
+  return sortBy(earliestFirst, (entry) => turns.get(entry)!)
 }

@@ -7,8 +7,8 @@
  * empty file.
  */
 
-import { maxOf } from '../../../core/base/collections.ts'
-import { mapAsync, unique } from '../../../core/base/lists.ts'
+import { groupBy, maxOf } from '../../../core/base/collections.ts'
+import { mapAsync, sortByText } from '../../../core/base/lists.ts'
 import { sha256Hex } from '../../../core/base/sha256.ts'
 import { readEntry } from '../entries/entry.ts'
 import { encodeTerms } from '../entries/terms.ts'
@@ -37,11 +37,12 @@ export function isFinal({ exportedAt, terms }: EvidenceHead): boolean {
 export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): Promise<ChosenEvidence<T>> {
   const counting: T[] = []
   const leftOut: T[] = []
-  for (const key of unique(files.map(({ head }) => head.key.registrar)).sort()) {
-    const versions = files.filter(({ head }) => head.key.registrar === key)
+  for (const [, versions] of sortByText(
+    groupBy(files, ({ head }) => head.key.registrar),
+    ([key]) => key,
+  )) {
     if (versions.length === 1) counting.push(versions[0]!)
-    else if (await areContradictory(versions)) leftOut.push(await chooseNewest(versions))
-    else counting.push(await chooseNewest(versions))
+    else ((await areContradictory(versions)) ? leftOut : counting).push(await chooseNewest(versions))
   }
   return { counting, leftOut }
 }

@@ -23,7 +23,7 @@
  */
 
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
-import { fromUtf8 } from '../../../core/base/bytes.ts'
+import { fromJson } from '../../../core/base/bytes.ts'
 import { present } from '../../../core/base/present.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
 import { sha256Hex } from '../../../core/base/sha256.ts'
@@ -131,10 +131,8 @@ export class ProviderKeys {
         importJWK(key, header.alg),
       )
       try {
-        const { payload } = await compactVerify(token, await imported, {
-          algorithms: [header.alg],
-        })
-        const claims = JSON.parse(fromUtf8(payload) ?? '') as unknown
+        const { payload } = await compactVerify(token, await imported, { algorithms: [header.alg] })
+        const claims = fromJson(payload)
         return isObject(claims) ? (claims as IdentityClaims) : undefined
       } catch {
         // This key is of the wrong type or did not sign the token, so try the next key.

@@ -8,7 +8,7 @@
  */
 
 import { indexBy, setOf } from '../../../core/base/collections.ts'
-import { without } from '../../../core/base/lists.ts'
+import { unique, without } from '../../../core/base/lists.ts'
 import { type IndexedVoter, namesInListOrder } from '../entries/people.ts'
 import { indexExchanges } from '../entries/terms.ts'
 import { findSharedKeys, type VerifiedEntry } from '../evidence/conflicts.ts'
@@ -20,6 +20,7 @@ import {
   type MergedChoices,
   type MergedEvidence,
   type MergeWarning,
+  warnAbout,
 } from '../evidence/merge.ts'
 
 /** The people on an accepted roll. */
@@ -33,10 +34,10 @@ interface NamedRoll {
   readonly claimants: ReadonlySet<IndexedVoter>
 }
 
-const DETAILS = {
-  'other-group': 'they are on the accepted roll of another group, so their entries for this one do not count',
-  'ticket-shared': 'some files put their names beside keys of the accepted roll that belong to other people',
-} as const
+const OTHER_GROUP =
+  'they are on the accepted roll of another group, so their entries for this one do not count'
+const TICKET_SHARED =
+  'some files put their names beside keys of the accepted roll that belong to other people'
 
 /**
  * Replaces each merged roll with the roll that the network has accepted, if some selection of evidence files
@@ -113,28 +114,21 @@ export function withAcceptedRolls(
   }
   const shared = findSharedKeys(acceptedEntries, verified, servers.length)
   const faults = [
-    ...withoutRepeats([...shared.values(), ...merged.faults]),
-    ...buildWarning('other-group', leftOut),
-    ...buildWarning('ticket-shared', new Set([...named.values()].flatMap(findKeyless))),
+    ...indexBy<MergeWarning, string>([...shared.values(), ...merged.faults], (fault) =>
+      JSON.stringify(fault),
+    ).values(),
+    ...warnAbout(namesInListOrder(leftOut), { code: 'other-group', detail: OTHER_GROUP }),
+    ...warnAbout(namesInListOrder(unique([...named.values()].flatMap(findKeyless))), {
+      code: 'ticket-shared',
+      detail: TICKET_SHARED,
+    }),
   ]
   return { ...merged, rolls, faults, acceptedEntries }
-}
-
-function withoutRepeats(faults: readonly MergeWarning[]): readonly MergeWarning[] {
-  return [...indexBy(faults, (fault) => JSON.stringify(fault)).values()]
 }
 
 function findKeyless({ entries, claimants }: NamedRoll): readonly IndexedVoter[] {
   const owners = setOf(entries, ({ person }) => person)
   return without([...claimants], owners)
-}
-
-function buildWarning(
-  code: keyof typeof DETAILS,
-  listed: ReadonlySet<IndexedVoter>,
-): readonly MergeWarning[] {
-  const people = namesInListOrder(listed)
-  return people.length === 0 ? [] : [{ code, detail: DETAILS[code], people }]
 }
 
 /**

@@ -7,7 +7,7 @@
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/bytes.ts'
 import { setOf, sumOf } from '../../../core/base/collections.ts'
-import { flatMapAsync, mapAsync } from '../../../core/base/lists.ts'
+import { flatMapAsync } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { listText } from '../../../core/base/text.ts'
 import { type ExchangeTerms, isReserveOf } from '../../../core/election/exchange/exchange.ts'
@@ -90,9 +90,9 @@ export async function readLetters(
   const letters: LetterRoll[] = []
   const reserveRegisters: ReserveRegister[] = []
   const elections = [...rolls.keys()]
-  const expanded = await mapAsync(options, (option) => expandDirectory(option, elections))
-  for (const option of expanded.flat()) {
-    const { election, directory } = parseLettersOption(option, elections)
+  for (const [election, directory] of await flatMapAsync(options, (option) =>
+    findLetters(option, elections),
+  )) {
     const register = await registerIn(directory)
     if (!(await pathExists(register))) {
       if (exchanges.get(election)?.isReserve !== true)
@@ -247,19 +247,18 @@ function requireNamedReserves(
 }
 
 /**
- * Expands a directory made by `psephos credentials tickets` into its subdirectories, one for each exchange.
+ * Returns the directories that an option names, each with its election. `psephos credentials tickets` makes a
+ * subdirectory for each exchange.
  */
-async function expandDirectory(option: string, elections: readonly string[]): Promise<readonly string[]> {
-  const directories: string[] = []
-  for (const uuid of elections)
-    if (await pathExists(join(option, uuid, 'roll.json'))) directories.push(`${uuid}=${join(option, uuid)}`)
-  return directories.length === 0 ? [option] : directories
-}
-
-function parseLettersOption(
+async function findLetters(
   option: string,
   elections: readonly string[],
-): { readonly election: string; readonly directory: string } {
+): Promise<readonly [election: string, directory: string][]> {
+  const found: [string, string][] = []
+  for (const uuid of elections)
+    if (await pathExists(join(option, uuid, 'roll.json'))) found.push([uuid, join(option, uuid)])
+  if (found.length > 0) return found
+
   const [, uuid, directory = option] = /^(\w+)=(.+)$/.exec(option) ?? []
   const election = uuid ?? (elections.length === 1 ? elections[0] : undefined)
   if (election === undefined || !isUuid(election) || !elections.includes(election))
@@ -267,7 +266,7 @@ function parseLettersOption(
       `--letters ${option}: say for which exchange the letters are: ` +
         `${elections.map((uuid) => `${uuid}=DIR`).join(' or ')}`,
     )
-  return { election, directory }
+  return [[election, directory]]
 }
 
 function invalidLetters(message: string): OfficeError {

@@ -6,7 +6,7 @@
 import { join } from 'node:path'
 import { votesText } from '../../../client/format/votes.ts'
 import { toHex } from '../../../core/base/bytes.ts'
-import { setOf } from '../../../core/base/collections.ts'
+import { indexBy } from '../../../core/base/collections.ts'
 import {
   collect,
   compact,
@@ -122,11 +122,10 @@ export async function makeEnrolledRolls(
   reporter: Reporter,
   loadLetters?: (merged: MergedEvidence) => Promise<readonly LetterRoll[]>,
 ): Promise<MadeRolls> {
-  const { list, out, registrars, registrarName, format = 'csv' } = options
+  const { list, out, accepted = new Map(), format = 'csv' } = options
   const reportProgress = throttleProgress(reporter)
   const choices = await mergeChoices(files, options.otherFiles ?? [], list, {
-    registrars,
-    registrarName,
+    ...options,
     onEntry: (done) => reportProgress(() => `entries: ${done} verified`),
   })
 
@@ -135,15 +134,11 @@ export async function makeEnrolledRolls(
   const isWeighted = list.isWeighted && !isExchange
   // On the roll of an exchange, every entry has weight 1. All voters of one exchange have the same real
   // weight, which their credentials get after the exchange.
-  const entryOf = (credential: Uint8Array, weight: bigint): RollEntry => ({
-    credential,
-    weight: isExchange ? 1n : weight,
-  })
   const entriesOf = (enrollees: readonly Enrollee[]): readonly RollEntry[] =>
-    enrollees.map(({ person, credential }) => entryOf(credential, person.weight))
+    enrollees.map(({ person, credential }) => ({ credential, weight: isExchange ? 1n : person.weight }))
 
-  const acceptedHash = isExchange ? undefined : options.accepted?.values().next().value
-  const merged = withAcceptedRolls(choices, options.accepted ?? new Map(), (roll) =>
+  const acceptedHash = isExchange ? undefined : accepted.values().next().value
+  const merged = withAcceptedRolls(choices, accepted, (roll) =>
     formHash(publicCredentialsJson(entriesOf(roll), isWeighted), acceptedHash),
   )
   const { terms, people, enrolled, desks: servers, electionName } = merged
@@ -178,7 +173,7 @@ export async function makeEnrolledRolls(
     const directory = directoryOf(election)
     const entries = [
       ...entriesOf(enrollees),
-      ...unnamed.map((entry) => entryOf(entry.credential, entry.weight)),
+      ...unnamed.map(({ credential }) => ({ credential, weight: 1n })),
     ]
     const roll = await writeRoll(directory, entries, isWeighted, list.weightScale)
     const register = join(directory, `register.${format}`)
@@ -190,10 +185,15 @@ export async function makeEnrolledRolls(
 
   const counted = series ? rolls.slice(0, 1) : rolls
   const voters = counted.flatMap(({ enrollees }) => enrollees.map(({ person }) => person))
-  const onRoll = setOf(voters, ({ place }) => place)
-  const absent = people.all.filter(({ place }) => !onRoll.has(place))
+  const absent = without(people.all, new Set(voters))
   const missing = join(out, `missing.${format}`)
   if (absent.length > 0) await writeMissing(missing, absent, list)
+  const registers = join(out, REGISTERS_FILE)
+  if (series)
+    await packRegisters(
+      registers,
+      indexBy(written, ({ election }) => election),
+    )
 
   return {
     election: terms.election,
@@ -208,7 +208,7 @@ export async function makeEnrolledRolls(
       papers: {
         names: series.papers,
         hasChoice: choicesIn(series).length > 0,
-        registers: await packPapers(out, written),
+        registers,
       },
     }),
     empty: without(allRolls, rolls).map(({ election }) => election),
@@ -323,16 +323,6 @@ export function withFewKeyNotes(faults: readonly MergeWarning[]): readonly Merge
 function requireFinalChoices({ terms, given }: MergedEvidence): void {
   if (choicesIn(terms.series).length === 0 || 2 * countWhere(given, isFinal) > terms.audiences.length) return
   throw new Refusal('evidence-older', say.evidence.early)
-}
-
-/** Packs the rolls and registers of a series and its papers, and returns the file's path. */
-async function packPapers(
-  out: string,
-  rolls: readonly { readonly election: string; readonly roll: string; readonly register: string }[],
-): Promise<string> {
-  const path = join(out, REGISTERS_FILE)
-  await packRegisters(path, new Map(rolls.map((files) => [files.election, files])))
-  return path
 }
 
 /** The voters of one roll who get their credential or ticket by letter. */

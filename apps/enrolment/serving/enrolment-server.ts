@@ -21,7 +21,7 @@ import { RequestQueue } from '../../../node/system/request-queue.ts'
 import { ownVotes } from '../../office/importing/voters/scale.ts'
 import { type EntryCheck, type IdentifiedEntry, readEntry } from '../entries/entry.ts'
 import { type EntryStore, entryId, type StoreOutcome } from '../entries/entry-store.ts'
-import { RejectedEntryError } from '../error.ts'
+import { orReject, RejectedEntryError } from '../error.ts'
 import {
   LATE_ENTRY_MS,
   LOG_INS_MAX,
@@ -129,9 +129,9 @@ export class EnrolmentServer {
       throw new RejectedEntryError('malformed', 'the nonce has 64 hexadecimal digits')
     this.#requireOpen(0)
 
-    const { state, verifier } = logInStates.encrypt({ nonce, returnTo })
+    const encrypted = logInStates.encrypt({ nonce, returnTo })
     try {
-      return await provider.logInAddress({ redirect: this.#redirect, nonce, state, verifier })
+      return await provider.logInAddress({ redirect: this.#redirect, nonce, ...encrypted })
     } catch (error) {
       throw this.#refusalOf(error)
     }
@@ -224,9 +224,10 @@ export class EnrolmentServer {
             )
       this.#charged.set(logIn, true)
 
-      const tickets = check.tickets(identified)
-      if (!tickets.ok) throw RejectedEntryError.of(tickets.error)
-      const stored = { ...entry, tickets: stripOtherTickets(entry.tickets, tickets.value) }
+      const stored = {
+        ...entry,
+        tickets: stripOtherTickets(entry.tickets, orReject(check.tickets(identified))),
+      }
       const isTold = onEntry !== undefined
       const arrivedAt = Math.floor(now() / 1000)
 
@@ -276,15 +277,14 @@ export class EnrolmentServer {
 
   async #identify(body: unknown, host: string): Promise<IdentifiedEntry> {
     const { check, keys, now } = this.#parts
-    const entry = readEntry(body)
-    if (!entry.ok) throw RejectedEntryError.of(entry.error)
+    const entry = orReject(readEntry(body))
 
     const releaseSlot = await this.#entries.acquireSlot(host)
     if (releaseSlot === undefined)
       throw new RejectedEntryError('busy', 'many people are enrolling now; try again in a minute')
 
     try {
-      if (!keys.keys.mayKnow(entry.value.token))
+      if (!keys.keys.mayKnow(entry.token))
         await keys.read().catch(() => {
           throw new RejectedEntryError(
             'provider-down',
@@ -292,11 +292,10 @@ export class EnrolmentServer {
           )
         })
 
-      const identified = await check.identify(entry.value)
-      if (!identified.ok) throw RejectedEntryError.of(identified.error)
-      const problem = ageError(identified.value.at, now())
+      const identified = orReject(await check.identify(entry))
+      const problem = ageError(identified.at, now())
       if (problem !== undefined) throw new RejectedEntryError('token-invalid', problem)
-      return identified.value
+      return identified
     } finally {
       releaseSlot()
     }

@@ -2,6 +2,8 @@
  * Writes the e-mail that tells a person that somebody has enrolled in their name. The e-mail has no link, so
  * that voters do not get used to following links in such e-mails.
  */
+
+import { present } from '../../../core/base/present.ts'
 import { type MailText, writeMail } from '../../office/mail/text.ts'
 import { MAIL_PAUSE_MS } from '../limits.ts'
 import type { MailerOptions } from './confirmation-mailer.ts'
@@ -33,8 +35,7 @@ export function buildMailerOptions(
 
   const { host, port, encryption, oauth, from, name, subject, text, replacedText = REPLACED } = confirmation
   const user = confirmation.user || (oauth === undefined ? '' : from)
-  const standard = writeStandardMail(facts)
-  const mail = { subject: subject ?? standard.subject, text: text ?? standard.text }
+  const mail = { ...writeStandardMail(facts), ...present({ subject, text }) }
   const withWarning = { ...mail, text: `${replacedText}\n\n${mail.text}` }
 
   return {

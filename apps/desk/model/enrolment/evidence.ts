@@ -8,15 +8,15 @@ import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { toHex } from '../../../../core/base/bytes.ts'
-import { mapAsync, sortBy, sortByText } from '../../../../core/base/lists.ts'
+import { mapAsync, sortBy, sortByText, without } from '../../../../core/base/lists.ts'
 import { calendarTime, reasonOf } from '../../../../core/base/text.ts'
 import { moveDurably } from '../../../../node/system/files/create-files.ts'
 import { selectAgreeingFiles } from '../../../enrolment/evidence/agreement.ts'
-import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
+import { exportTime } from '../../../enrolment/evidence/completeness.ts'
 import { computeFingerprint, type EvidenceHead, readHead } from '../../../enrolment/evidence/file.ts'
 import { type MergeWarning, verifyEvidence } from '../../../enrolment/evidence/merge.ts'
 import { quoted } from '../../../enrolment/evidence/names.ts'
-import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
+import { type ChosenEvidence, chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeEnrolledRolls } from '../../../enrolment/rolls/roll.ts'
 import { takesRoll } from '../../../office/acts/roll/checks.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
@@ -86,15 +86,10 @@ interface Stored {
   readonly registrar: string
   readonly broughtAt: number
   readonly path: string
+  /** The name under which the file is kept. A new file is counted before it gets that name. */
+  readonly name: string
   readonly head: EvidenceHead
   readonly fingerprint: string
-}
-
-interface Choice {
-  readonly counting: readonly Stored[]
-  readonly others: readonly Stored[]
-  /** The keys of the registrars who have exported conflicting files after enrolment ended. */
-  readonly leftOut: readonly string[]
 }
 
 /**
@@ -129,7 +124,7 @@ async function addFile(
 
     const stored = await loadEvidence(folder, expected)
     const earlier = stored.filter((file) => file.registrar === registrar)
-    const newer = earlier.find((file) => isOlder(head, file.head))
+    const newer = earlier.find((file) => head.exportedAt < file.head.exportedAt)
     const isKept = (fileHead: EvidenceHead): boolean => expected.isPublished || isFinal(fileHead)
     // Refuse an outdated file. Registrars hold copies of each other's files, so any registrar could pass on
     // an old copy.
@@ -141,24 +136,23 @@ async function addFile(
 
     const fingerprint = await computeFingerprint(path)
     const dropped = earlier.filter(
-      (file) => file.fingerprint === fingerprint || (!isKept(file.head) && isOlder(file.head, head)),
+      (file) =>
+        file.fingerprint === fingerprint || (!isKept(file.head) && file.head.exportedAt < head.exportedAt),
     )
-    const brought = { path, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
+    const name = `${fingerprint}.evidence`
+    const brought = { path, name, head, registrar, fingerprint, broughtAt: newer?.broughtAt ?? Date.now() }
     const files = [...stored.filter((file) => !dropped.includes(file)), brought]
 
     await storeEnrolmentRegisters(folder, await enrolmentFile(folder).read(), expected)
     const counted = await countAll(folder, files, expected, reporter)
-    const name = `${fingerprint}.evidence`
-    const named = counted.files.map((file) => (file.fingerprint === fingerprint ? { ...file, name } : file))
+
     // Store the result of the count before the evidence file, because a result that is too large cannot be
     // stored. In the reverse order, that failure would leave behind an evidence file that no page lists.
-    const saved = await saveCount(folder, { ...counted, files: named }).catch((error: unknown) => {
-      throw withFiles(error, files, expected)
-    })
+    await saveCount(folder, counted).catch(failWithFiles(files, expected))
 
     await moveDurably(path, join(directory, name))
-    for (const file of dropped) if (basename(file.path) !== name) await rm(file.path)
-    await storeEnrolmentRegisters(folder, saved, expected)
+    for (const file of dropped) if (file.name !== name) await rm(file.path)
+    await storeEnrolmentRegisters(folder, counted, expected)
   } finally {
     await rm(path, { force: true })
   }
@@ -207,29 +201,33 @@ async function removeFiles(
   else await storeEnrolmentRegisters(folder, counted, expected)
 }
 
-/** Records the clerk's confirmation that no more evidence files will arrive. */
-export async function confirmCount(folder: ElectionFolder): Promise<void> {
-  await enrolmentFile(folder).set({ standing: 'agreed' })
-}
-
 async function listEvidence(folder: ElectionFolder): Promise<readonly string[]> {
-  const names = await readdir(evidenceFolder(folder))
-  return names.filter((name) => name.endsWith('.evidence')).map((name) => evidencePath(folder, name))
+  return (await readdir(evidenceFolder(folder)))
+    .filter((name) => name.endsWith('.evidence'))
+    .map((name) => evidencePath(folder, name))
 }
 
 async function loadEvidence(
   folder: ElectionFolder,
   { registrars }: EvidenceInputs,
-  without: readonly string[] = [],
+  removed: readonly string[] = [],
 ): Promise<readonly Stored[]> {
   const counted = await enrolmentFile(folder).read()
-  const paths = (await listEvidence(folder)).filter((path) => !without.includes(path))
+  const paths = without(await listEvidence(folder), removed)
   const files = await mapAsync(paths, async (path) => {
     const head = await readHead(path)
     const { registrar } = head.key
     const { mtimeMs } = await stat(path)
     const broughtAt = counted.brought[registrar] ?? Math.min(counted.at, mtimeMs)
-    return { path, head, registrar, broughtAt, mtimeMs, fingerprint: await computeFingerprint(path) }
+    return {
+      path,
+      name: basename(path),
+      head,
+      registrar,
+      broughtAt,
+      mtimeMs,
+      fingerprint: await computeFingerprint(path),
+    }
   })
   return sortBy(
     files.filter(({ registrar }) => registrars.includes(registrar)),
@@ -248,20 +246,14 @@ async function countAll(
   reporter: Reporter,
 ): Promise<CountedEvidence> {
   const { accepted, open, registrars } = expected
-  const fail = (error: unknown): never => {
-    throw withFiles(error, stored, expected)
-  }
+  const fail = failWithFiles(stored, expected)
   const chosen = await chooseFiles(stored).catch(fail)
-
   const sorted = sortByText(stored, ({ registrar, fingerprint }) => registrar + fingerprint)
-  const leftOut = chosen.leftOut.map(({ registrar }) => registrar)
-  const others = sorted.filter((file) => !chosen.counting.includes(file))
-  const choice = { counting: chosen.counting, others, leftOut }
-  const counted = await countFiles(folder, choice, expected, reporter).catch(fail)
+  const counted = await countFiles(folder, sorted, chosen, expected, reporter).catch(fail)
 
   const files = sorted.map((file) => {
-    const { path, registrar, fingerprint } = file
-    return { name: basename(path), registrar, fingerprint, isUsed: chosen.counting.includes(file) }
+    const { name, registrar, fingerprint } = file
+    return { name, registrar, fingerprint, isUsed: chosen.counting.includes(file) }
   })
   const brought = Object.fromEntries(
     registrars.flatMap((key) =>
@@ -274,24 +266,33 @@ async function countAll(
   const isSettled = open.length === 0 && (await findMatchingRolls(folder, counted, accepted)).length > 0
   const standing = isSettled ? 'agreed' : counted.standing
   const list = versionOf(expected.voters)
-  return { ...counted, standing, accepted: stateText(expected), list, files, brought, leftOut }
+  return { ...counted, standing, accepted: stateText(expected), list, files, brought }
 }
 
 /**
- * Adds the names of all evidence files to an error that occurred while counting them. No single file is
- * blamed, because the cause might be a combination of files.
+ * Returns a handler that adds the names of all evidence files to an error that occurred while counting them. No
+ * single file is blamed, because the cause might be a combination of files.
  */
-function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: EvidenceInputs): unknown {
-  const isOfDesk = error instanceof LockedError || (error instanceof Error && 'syscall' in error)
-  if (isOfDesk || isFailure(error, 'interrupted', 'file-unwritable')) return error
-  const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} (${registrarName(registrar)})`)
-  // Replace the error codes that would blame the newly imported file as invalid or too large. That file has
-  // already been verified.
-  const own =
-    error instanceof Refusal && !['evidence-invalid', 'file-too-large'].includes(error.code) && error
-  const fault = (own && own.words) || say.evidence.countFailed({ reason: reasonOf(error) })
-  const message = say.evidence.withFiles({ fault, files: names.join(', ') })
-  return new Refusal(own ? own.code : 'count-failed', message).causedBy(error)
+function failWithFiles(
+  stored: readonly Stored[],
+  { registrarName }: EvidenceInputs,
+): (error: unknown) => never {
+  return (error) => {
+    const isOfDesk = error instanceof LockedError || (error instanceof Error && 'syscall' in error)
+    if (isOfDesk || isFailure(error, 'interrupted', 'file-unwritable')) throw error
+    const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} (${registrarName(registrar)})`)
+    // Replace the error codes that would blame the newly imported file as invalid or too large. That file has
+    // already been verified.
+    const own =
+      error instanceof Refusal && !isFailure(error, 'evidence-invalid', 'file-too-large')
+        ? (error as Refusal)
+        : undefined
+    const fault = own?.words ?? say.evidence.countFailed({ reason: reasonOf(error) })
+    throw new Refusal(
+      own?.code ?? 'count-failed',
+      say.evidence.withFiles({ fault, files: names.join(', ') }),
+    ).causedBy(error)
+  }
 }
 
 /** Whether the list of voters, the accepted rolls or the elections that need a roll have changed since a count. */
@@ -305,31 +306,36 @@ function stateText({ accepted, open }: EvidenceInputs): string {
 
 async function countFiles(
   folder: ElectionFolder,
-  { counting, others, leftOut }: Choice,
+  stored: readonly Stored[],
+  { counting, leftOut: conflicting }: ChosenEvidence<Stored>,
   { voters, weightScale, registrars, registrarName, accepted }: EvidenceInputs,
   reporter: Reporter,
 ): Promise<CountedEvidence> {
   const all = counting.map((file) => ({ ...file, at: exportTime(file.head, file.broughtAt) }))
-  const empty = COUNTED.parse({ version: 2, eligible: voters.voters })
+  const leftOut = conflicting.map(({ registrar }) => registrar)
+  const empty = COUNTED.parse({ version: 2, eligible: voters.voters, leftOut })
   const agreeing = selectAgreeingFiles(all)
   const terms = agreeing[0]?.head.terms
 
   if (terms === undefined) {
     const present = [...leftOut, ...all.map(({ registrar }) => registrar)]
-    const awaited = registrars.filter((key) => !present.includes(key))
-    return { ...empty, standing: all.length === 0 ? 'few' : 'differing', awaited }
+    return {
+      ...empty,
+      standing: all.length === 0 ? 'few' : 'differing',
+      awaited: without(registrars, present),
+    }
   }
 
   const lists = `lists-${randomUUID()}`
-  const out = join(evidenceFolder(folder), lists)
+
   const options = {
     list: rescaleList(await loadVoters(folder, voters), weightScale),
-    out,
+    out: evidencePath(folder, lists),
     registrars,
     registrarName,
     accepted,
     isPreview: true,
-    otherFiles: accepted.size === 0 ? [] : others.map(({ path }) => path),
+    otherFiles: accepted.size === 0 ? [] : without(stored, counting).map(({ path }) => path),
   }
   const paths = all.map(({ path }) => path)
   // The count keeps the faults in the evidence, so warnings would only repeat them.

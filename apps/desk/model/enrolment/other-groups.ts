@@ -81,10 +81,8 @@ export async function findOverlap(
         const unchanged = setOf(await countedOn(uuid), entryText)
         for (const entry of await readRegister(uuid, path))
           if (!unchanged.has(entryText(entry))) elsewhere.add(nameKey(entry.name))
-      } else {
-        const hashes = new Map([[uuid, toHex(hash)]])
-        isUnknown ||= (await findMatchingRolls(folder, counted, hashes)).length === 0
-      }
+      } else
+        isUnknown ||= (await findMatchingRolls(folder, counted, new Map([[uuid, toHex(hash)]]))).length === 0
     }
   }
 

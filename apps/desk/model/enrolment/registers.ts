@@ -53,7 +53,8 @@ export async function storeEnrolmentRegisters(
   const matching = await findMatchingRolls(folder, counted, accepted)
   // The registers of ballot papers are stored together, so they must fit all accepted rolls.
   if (isOfPapers(counted) && matching.length < accepted.size) return
-  for (const roll of isOfPapers(counted) ? selectOnePaper(matching, signed) : matching) {
+  const own = matching.filter(({ election }) => signed.includes(election))
+  for (const roll of isOfPapers(counted) ? [...own, ...matching].slice(0, 1) : matching) {
     const isFixed = signed.includes(roll.election) && (await isRegisterStored(folder, counted, roll))
     if (!isFixed) await storeEnrolmentRegister(folder, counted, roll)
   }
@@ -61,11 +62,6 @@ export async function storeEnrolmentRegisters(
 
 function isOfPapers({ isExchange, rolls }: CountedEvidence): boolean {
   return !isExchange && rolls.length > 1
-}
-
-function selectOnePaper(rolls: readonly MadeRoll[], signed: readonly string[]): readonly MadeRoll[] {
-  const own = rolls.filter(({ election }) => signed.includes(election))
-  return [...own, ...rolls].slice(0, 1)
 }
 
 /** Stores the register of a roll, and replaces any register that was stored before. */
@@ -91,10 +87,9 @@ export async function storeEnrolmentRegister(
   })
   if (!isOfPapers(counted)) return
 
-  const hashes = [...(await loadRollHashes(folder, counted))].map(
+  const [whole, ...papers] = [...(await loadRollHashes(folder, counted))].map(
     ([uuid, hash]) => [uuid, fromHex(hash)!] as const,
   )
-  const [whole, ...papers] = hashes
   await noteRolls(folder, whole![1], new Map(papers), true)
 }
 

@@ -136,13 +136,14 @@ export async function signExchanged(
   const out = fileIn(folder.path, 'exchanged')
   await rm(out, { recursive: true, force: true })
 
-  const options = {
-    list: progress.voters && (await loadVoters(folder, progress.voters)),
-    out,
-    withoutAbandoned: true,
-  }
-  const { file } = await writeExchangedRoll(session.client, uuid, options, session.reporter)
-  await signIfOpen(session, uuid, file, options.list?.voters)
+  const list = progress.voters && (await loadVoters(folder, progress.voters))
+  const { file } = await writeExchangedRoll(
+    session.client,
+    uuid,
+    { list, out, withoutAbandoned: true },
+    session.reporter,
+  )
+  await signIfOpen(session, uuid, file, list?.voters)
 }
 
 /** Compares the election's exchanges with this desk's list. `rolls` are those that the clerk is about to sign. */

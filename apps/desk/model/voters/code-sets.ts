@@ -36,16 +36,15 @@ const NAME_DIGITS = 16
 export function useList(folder: ElectionFolder, voters: StoredList): Promise<void> {
   return inCodesTurn(folder, async () => {
     const { voters: earlier } = await folder.progress.read()
-    const hash = await hashInUse(folder)
-    if (hash !== undefined && earlier !== undefined) await noteSet(folder, hash, earlier)
+    if (earlier !== undefined) await noteSetInUse(folder, earlier)
     for (const set of await listSets(folder))
       await useMailAddresses(locateSet(folder, set), tableOf(await loadVoters(folder, voters)))
     await folder.progress.set({ voters, offered: undefined })
   })
 }
 
-/** Stores the codes in `directory` as a set that is not in use yet. `hash` is the hash of the codes' roll. */
-export function storeCodes(
+/** Stores the codes in `directory` as a set, and switches to it. `hash` is the hash of the codes' roll. */
+export function useNewCodes(
   folder: ElectionFolder,
   directory: string,
   hash: string,
@@ -54,12 +53,8 @@ export function storeCodes(
   return inCodesTurn(folder, async () => {
     await noteSet(folder, hash, voters)
     await moveDurably(directory, directoryOf(folder, hash))
+    await switchTo(folder, hash)
   })
-}
-
-/** Switches to the stored set of codes whose roll has this hash, and to that set's list of voters. */
-export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
-  return inCodesTurn(folder, () => switchTo(folder, hash))
 }
 
 /**
@@ -139,22 +134,19 @@ async function switchTo(folder: ElectionFolder, hash: string): Promise<void> {
   const voters = codeSets?.[hash]
   if (voters === undefined) return
   if (existsSync(directoryOf(folder, hash))) {
-    await setAside(folder, listInUse ?? voters)
+    const inUse = await noteSetInUse(folder, listInUse ?? voters)
+    if (inUse !== undefined) await moveDurably(folder.credentials, directoryOf(folder, inUse))
     await moveDurably(directoryOf(folder, hash), folder.credentials)
   }
   await folder.progress.set({ voters, offered: undefined })
 }
 
-async function setAside(folder: ElectionFolder, voters: StoredList): Promise<void> {
-  const hash = await hashInUse(folder)
-  if (hash === undefined) return
-  await noteSet(folder, hash, voters)
-  await moveDurably(folder.credentials, directoryOf(folder, hash))
-}
-
-async function hashInUse(folder: ElectionFolder): Promise<string | undefined> {
+/** Like {@link noteSet}, for the codes in use. Returns the hash of their roll; undefined if there are none. */
+async function noteSetInUse(folder: ElectionFolder, voters: StoredList): Promise<string | undefined> {
   const roll = folder.roll()
-  return roll && rollHash(roll)
+  const hash = roll && (await rollHash(roll))
+  if (hash !== undefined) await noteSet(folder, hash, voters)
+  return hash
 }
 
 /** Records which list of voters a set of codes was made from, unless that is already recorded. */

@@ -39,7 +39,7 @@ import { valueIn } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
 import { noteRolls } from '../members.ts'
 import { areSeriesCodes, findOldFiles } from '../spares.ts'
-import { storeCodes, useCodes } from './code-sets.ts'
+import { useNewCodes } from './code-sets.ts'
 import { loadVoters, viewList } from './list.ts'
 import { inheritAddresses } from './newer-addresses.ts'
 
@@ -114,8 +114,9 @@ export function publishCodes(
   session: ApprovedSession,
   answers: VoterAnswers = {},
 ): Promise<void> {
+  const make = (out: string): Promise<unknown> => generate(desk, election, voters, out, session, answers)
   return desk.keyring.holding(session.key, () =>
-    inLongTurn(election.folder, () => publish(desk, election, voters, session, answers)),
+    inLongTurn(election.folder, () => publish(desk, election, voters, session, make)),
   )
 }
 
@@ -124,7 +125,7 @@ async function publish(
   election: DeskElection,
   voters: StoredList,
   session: ApprovedSession,
-  answers: VoterAnswers,
+  make: (out: string) => Promise<unknown>,
 ): Promise<void> {
   const { uuid, folder, papers } = election
   const hashIn = async (...segments: string[]): Promise<Uint8Array> =>
@@ -135,14 +136,8 @@ async function publish(
       if (name.startsWith('credentials.new-')) await rm(join(folder.path, name), { recursive: true })
     const replaces = folder.roll() !== undefined
     const directory = replaces ? `${folder.credentials}.new-roll` : folder.credentials
-    await createDirectoryAtomically(directory, 'file-exists', (out) =>
-      generate(desk, election, voters, out, session, answers),
-    )
-    if (replaces) {
-      const hash = toHex(await hashIn(directory))
-      await storeCodes(folder, directory, hash, voters)
-      await useCodes(folder, hash)
-    }
+    await createDirectoryAtomically(directory, 'file-exists', make)
+    if (replaces) await useNewCodes(folder, directory, toHex(await hashIn(directory)), voters)
   }
 
   if (papers !== undefined) {
@@ -158,8 +153,8 @@ async function publish(
     await saveMotions(folder, await motionsText(member, folder.credentials), await hashIn(folder.credentials))
 
   const file = join(folder.credentials, papers ? REGISTERS_FILE : 'roll.json')
-  const input = { publishes: true, oldFiles: await findOldFiles(desk, election) }
-  await signMadeRolls(session, uuid, file, { ...input, known: publishedRolls(election) })
+  const oldFiles = await findOldFiles(desk, election)
+  await signMadeRolls(session, uuid, file, { publishes: true, oldFiles, known: publishedRolls(election) })
 }
 
 async function generate(

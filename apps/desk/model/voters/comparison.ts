@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/bytes.ts'
+import { isUpcoming } from '../../../../core/ledger/record/status.ts'
 import type { HandoverFiles } from '../../../office/acts/handover.ts'
 import { planRolls, type RollPlan } from '../../../office/acts/roll/roll-signing.ts'
 import { warn } from '../../../office/base/diagnostics/message.ts'
@@ -7,7 +8,6 @@ import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/base/limits.ts'
 import type { SigningKey } from '../../../office/network/session.ts'
-import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
 import { MOTIONS_FILE, motionsText } from '../../../office/register/codes/motion-rolls.ts'
 import type { StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -41,7 +41,7 @@ export async function partsOf(desk: Desk, election: DeskElection): Promise<Hando
 export async function comparingOf(election: DeskElection): Promise<'sign' | 'keep' | undefined> {
   const task = findTask(election.snapshot, 'compare')
   if (task?.state === 'todo') return 'sign'
-  if (task === undefined || !election.acceptedRoll || !mayFixRegister(election.slowest!)) return undefined
+  if (task === undefined || !election.acceptedRoll || !isUpcoming(election.slowest!)) return undefined
   return findStoredRegister(election) === undefined ? 'keep' : undefined
 }
 
@@ -100,21 +100,18 @@ export async function compareParts(
     const compared = { uuid, list: progress.voters!, plan, replaces, parts }
     if (!isAccepted) return void comparisons.set(desk.work, compared)
     for (const { message } of plan.problems) warn(reporter, message)
-    await keepRegisters(election, compared)
+    await keepCompared(desk, election, compared)
   })
 }
 
-/** Keeps the registers of the comparison that the clerk has approved, before its rolls are signed. */
-export function keepCompared({ work }: Desk, election: DeskElection, compared: ComparedRolls): Promise<void> {
-  comparisons.delete(work)
-  return keepRegisters(election, compared)
-}
-
-async function keepRegisters(
+/** Keeps the registers of a comparison, and forgets it. The clerk has approved it, or its roll is accepted. */
+export async function keepCompared(
+  { work }: Desk,
   election: DeskElection,
   { plan: { all, rolls }, list, replaces, parts }: ComparedRolls,
 ): Promise<void> {
   const { folder, papers } = election
+  comparisons.delete(work)
   if (papers)
     await noteRolls(folder, all.roll.hash, new Map(rolls.map(({ member, roll }) => [member.uuid, roll.hash])))
   for (const { roll, lines } of new Set([...rolls, all]))

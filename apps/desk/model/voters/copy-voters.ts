@@ -1,7 +1,7 @@
 /** Carries the list of voters over from an earlier election. */
 
 import { utf8 } from '../../../../core/base/bytes.ts'
-import { compact } from '../../../../core/base/lists.ts'
+import { compact, itemsAt } from '../../../../core/base/lists.ts'
 import { ownVotes } from '../../../office/importing/voters/scale.ts'
 import { readVoterList, type VoterOptions } from '../../../office/importing/voters/voter-list.ts'
 import { tableOf } from '../../../office/register/codes/credentials.ts'
@@ -54,7 +54,7 @@ function extractPaperList(whole: ListFile, place: PaperPlace): ListFile | undefi
   if (!read.ok || paper === undefined) return undefined
 
   const { voters, headings, isWeighted, otherColumns } = tableOf(read.value)
-  const allotted = allot(paper.series, read.value).places[paper.number]?.map((index) => voters[index]!) ?? []
+  const allotted = itemsAt(voters, allot(paper.series, read.value).places[paper.number] ?? [])
   const head = ['name', headings.id, headings.email, isWeighted ? 'weight' : undefined, ...otherColumns]
   const written = compact(head)
   const ownRoles = ['name', 'id', 'email', 'weight'].filter((_, i) => head[i] !== undefined)

@@ -94,10 +94,10 @@ export async function viewList(
   // Only a list that the clerk has accepted has a number of voters.
   const options = { ...list.options, isInUse: 'voters' in list }
   if (list.bytes !== undefined) return viewOf(list.bytes, options)
-  const read = async (): Promise<ListView> => viewOf(await loadListBytes(folder, list), options)
-  return caches[list.file.startsWith('paper') ? 'paper' : 'voters'].read(
+  const cache = caches[list.file.startsWith('paper') ? 'paper' : 'voters']
+  return cache.read(
     [join(folder.path, list.file)],
-    read,
+    async () => viewOf(await loadListBytes(folder, list), options),
     options,
   )
 }
@@ -115,9 +115,7 @@ function viewOf(bytes: Uint8Array, options: VoterOptions): ListView {
     }
 
   const list = readVoterList(bytes, options.isInUse ? optionsInUse(bytes, options) : options)
-  if (list.ok) return { list, layout: list.value.layout }
-  const layout = mapVoters(bytes, options)
-  return { list, layout: valueIn(layout) }
+  return { list, layout: list.ok ? list.value.layout : valueIn(mapVoters(bytes, options)) }
 }
 
 function lacksEncoding(bytes: Uint8Array, { encoding, mapping }: VoterOptions): boolean {
@@ -136,8 +134,7 @@ export function loadFileChoices(folder: ElectionFolder, list: OfferedList): Prom
   return lastChoices.read([join(folder.path, list.file)], async () => {
     const bytes = await loadListBytes(folder, list)
     const spellings = hasCodePage(bytes) ? listSpellings(bytes) : []
-    const read = spellings.length > 0 ? undefined : readList(bytes)
-    const sheets = valueIn(read)?.sheets ?? []
+    const { sheets = [] } = (spellings.length > 0 ? undefined : valueIn(readList(bytes))) ?? {}
     return {
       sheets: sheets.map(({ name, rows }) => ({
         name,

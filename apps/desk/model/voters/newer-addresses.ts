@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { setOf } from '../../../../core/base/collections.ts'
 import { unique, without } from '../../../../core/base/lists.ts'
 import { changeFile } from '../../../office/base/files/change-file.ts'
 import { readBytesAs } from '../../../office/base/files/read-write.ts'
@@ -73,9 +74,9 @@ export async function inheritAddresses(
 ): Promise<void> {
   const lineOf = (voter: ListedVoter): string => JSON.stringify([personKey(voter), voter.others ?? []])
   // The list can still have a removed voter, whose name may now belong to an added one.
-  const holders = new Set((await readRegister(folder.uuid, join(directory, 'register.csv'))).map(personKey))
+  const holders = setOf(await readRegister(folder.uuid, join(directory, 'register.csv')), personKey)
   const lines = new Set(list.filter((voter) => holders.has(personKey(voter))).map(lineOf))
-  const isDue = (before: ListedVoter, after: ListedVoter): boolean =>
+  const isDue = ([before, after]: readonly [ListedVoter, ListedVoter]): boolean =>
     lines.has(lineOf(before)) && lineOf({ ...after, id: before.id ?? '' }) !== lineOf(before)
 
   const moved = new Map<string, ListedVoter>()
@@ -84,7 +85,7 @@ export async function inheritAddresses(
     if (!voters || !newerVoters || !hasList(original, newerVoters)) continue
     const newer = tableOf(await loadVoters(original, newerVoters))
     const matches = matchByName((await loadVoters(original, voters)).voters, newer.voters)
-    const due = [...matches].flatMap(([before, after]) => (isDue(before, after) ? [after] : []))
+    const due = [...matches].filter(isDue).map(([, after]) => after)
     if (due.length === 0) continue
     for (const voter of due) moved.set(nameKey(voter.name), voter)
     await useAddresses(directory, { ...newer, voters: due })

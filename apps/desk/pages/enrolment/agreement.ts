@@ -103,8 +103,11 @@ export async function drawOtherRoll(
 ): Promise<Html | undefined> {
   const counted = await loadCounted(election.folder)
   const accepted = acceptedRolls(election.snapshot)
-  if (counted === undefined) return undefined
-  if ((await findMatchingRolls(election.folder, counted, accepted)).length === accepted.size) return undefined
+  if (
+    counted === undefined ||
+    (await findMatchingRolls(election.folder, counted, accepted)).length === accepted.size
+  )
+    return undefined
 
   const t = texts.enrolment
   return stack([

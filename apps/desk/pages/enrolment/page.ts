@@ -14,14 +14,12 @@ import { madeRollsAct } from '../../../office/acts/roll/source-acts.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { listProblems } from '../../../office/base/diagnostics/problem.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
-import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
 import { requireUnlocked } from '../../../office/base/files/encryption.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
 import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/base/limits.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
 import {
-  confirmCount,
   countAgain,
   type EvidenceInputs,
   expectedOf,
@@ -36,6 +34,7 @@ import { enrolledIn, namerOf } from '../../model/tasks/enrolment.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import {
   type CountedEvidence,
+  enrolmentFile,
   loadCounted,
   loadRollHashes,
   missingPath,
@@ -63,7 +62,7 @@ import { savedFile } from '../frame/downloads.ts'
 import { button, choices, electionFileForm, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
-import { buttonLine, messageScreen, submitRow } from '../frame/patterns.ts'
+import { buttonLine, messageScreen, submitRow, toOptions } from '../frame/patterns.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { foldedText } from '../parts.ts'
@@ -75,8 +74,8 @@ import { compareRolls, drawEvidenceFiles, drawOtherRoll, drawRemoval } from './a
 export const enrolmentPage: DeskPage = electionPage({
   path: 'enrolment',
   show: drawEnrolment,
-  actions: { remove: withInputs(remove), sign: withInputs(sign), twice: withInputs(sign) },
-  submit: withInputs(bring),
+  actions: { sign: withInputs(sign), twice: withInputs(sign) },
+  submit: withInputs(changeFiles),
   // Counting the evidence requires the rolls that are accepted right now, so the election must not come from
   // the cache.
   readsAnew: true,
@@ -102,60 +101,46 @@ async function drawEnrolment(
   const { uuid, progress, folder, slowest } = election
   const t = texts.enrolment
   const common = { title: texts.elections.tasks.enrolment, errors }
-  if (slowest === undefined || progress.voters === undefined) {
-    const obstacle = slowest === undefined ? 'not-published' : 'no-voters'
-    return messageScreen(common, texts.elections.obstacles[obstacle])
-  }
+  if (slowest === undefined || progress.voters === undefined)
+    return messageScreen(common, texts.elections.obstacles[slowest ? 'no-voters' : 'not-published'])
 
   const counted = await loadCounted(folder)
   const agreement = counted && (await compareRolls(election, counted))
   const isOver = counted !== undefined && now > counted.closesAt
   const overlap = counted && agreement?.isToSign ? await findOverlaps(election, counted) : undefined
 
-  const warnings = [
-    [
-      (values: { names: string }) => translate(say.roll.problems['in-two-groups'](values), texts.tag),
-      overlap?.twice,
-    ],
-    [t.leftOut, counted?.leftOut.map(namerOf(election.snapshot))],
-    [t.otherSigned, agreement?.differing],
-  ] as const
+  const warnOf = (names: readonly string[] = [], text: (values: { names: string }) => string): PageContent =>
+    names.length > 0 && paragraph(text({ names: namesText(texts, names) }))
   const content = stack([
     await drawOtherRoll(request, election),
-    warnings.map(
-      ([text, names = []]) => names.length > 0 && paragraph(text({ names: namesText(texts, names) })),
-    ),
+    warnOf(overlap?.twice, (names) => translate(say.roll.problems['in-two-groups'](names), texts.tag)),
+    warnOf(counted?.leftOut.map(namerOf(election.snapshot)), t.leftOut),
+    warnOf(agreement?.differing, t.otherSigned),
   ])
 
   return {
     ...common,
     notices: [{ rank: 'act', when: content.text !== '', content }],
     body: [
-      counted !== undefined && drawTurnout(request, election, counted),
-      agreement?.isSigned && paragraph(texts.compare.done),
-      counted && drawEvidenceFiles(request, election, counted),
-      counted &&
-        (overlap
+      counted && [
+        drawTurnout(request, election, counted),
+        agreement?.isSigned && paragraph(texts.compare.done),
+        drawEvidenceFiles(request, election, counted),
+        overlap
           ? drawNextStep(request, election, counted, overlap, errors)
-          : drawAwaited(texts, election, counted)),
-      takesFiles(election) &&
+          : drawAwaited(texts, election, counted),
+      ],
+      // After a roll is accepted, the desk still needs its register to strike off people who vote on paper.
+      isBeforeCount(slowest) &&
         electionFileForm('enrolment', uuid, [
           heading(t.bringTitle, { id: 'bring' }),
           paragraph(t.story),
           field({ name: 'evidence', label: t.file, hint: t.fileHint, type: 'file' }, errors),
           submitRow(t.bring, 'bring', isOver ? 'secondary' : undefined),
         ]),
-      counted && takesFiles(election) && drawRemoval(texts, election, counted, errors),
+      counted && isBeforeCount(slowest) && drawRemoval(texts, election, counted, errors),
     ],
   }
-}
-
-/**
- * Whether evidence can still be imported. Importing stays possible after a roll is accepted, because the desk
- * needs the roll's register to strike off people who vote on paper.
- */
-function takesFiles({ slowest }: DeskElection): boolean {
-  return isBeforeCount(slowest)
 }
 
 /**
@@ -240,10 +225,7 @@ function drawNextStep(
     return stack([paragraph(t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })), missing])
   if (rolls.length === 0) return stack([missing, paragraph(t.nobody)])
 
-  const options = [
-    { value: 'yes', text: t.completeYes },
-    { value: 'no', text: texts.noOrUnsure },
-  ]
+  const options = toOptions(['yes', 'no'], { yes: t.completeYes, no: texts.noOrUnsure })
   const question = { name: 'complete', legend: t.complete, hint: t.completeHint, value: '', options }
   // If some people are in two groups, the clerk can sign anyway as a last resort. Offer this only if the
   // stored count is up to date, because counting the evidence again might remove the duplicates.
@@ -263,47 +245,30 @@ function withInputs(
 ): FormAction {
   return redrawing(async (request, election, form) => {
     const { voters } = election.progress
-    return voters && takesFiles(election)
+    return voters && isBeforeCount(election.slowest)
       ? action(request, election, form, expectedOf(election, voters))
       : undefined
   }, drawEnrolment)
 }
 
-async function remove(
+/** Imports the form's file, or removes the files of the chosen registrar. */
+async function changeFiles(
   request: DeskPageRequest,
-  election: DeskElection,
-  form: SubmittedForm,
-  expected: EvidenceInputs,
-): FormOutcome {
-  const key = form.text('registrar') || refuseForm({ registrar: request.texts.enrolment.noRegistrar })
-
-  return beginCount(request, election, expected, (reporter) =>
-    removeEvidence(election.folder, key, expected, reporter),
-  )
-}
-
-async function bring(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form: SubmittedForm,
-  expected: EvidenceInputs,
-): FormOutcome {
-  const file = await requireFile(request, form, 'evidence')
-
-  return beginCount(request, election, expected, (reporter) =>
-    importEvidence(election.folder, file.bytes, expected, reporter),
-  )
-}
-
-/** Starts work that reads the list of voters. Asks for the passphrase first, which that work cannot do. */
-async function beginCount(
-  { work }: DeskPageRequest,
   { uuid, folder }: DeskElection,
-  { voters }: EvidenceInputs,
-  count: (reporter: Reporter) => Promise<void>,
+  form: SubmittedForm,
+  expected: EvidenceInputs,
 ): Promise<undefined> {
-  await requireUnlocked(join(folder.path, voters.file))
-  await work.begin(linkTo('enrolment', uuid), count)
+  const file = form.does === 'remove' ? undefined : await requireFile(request, form, 'evidence')
+  const registrar = form.text('registrar')
+  if (file === undefined && registrar === '') refuseForm({ registrar: request.texts.enrolment.noRegistrar })
+
+  // The count reads the list of voters, but cannot ask for the passphrase.
+  await requireUnlocked(join(folder.path, expected.voters.file))
+  await request.work.begin(linkTo('enrolment', uuid), (reporter) =>
+    file
+      ? importEvidence(folder, file.bytes, expected, reporter)
+      : removeEvidence(folder, registrar, expected, reporter),
+  )
 }
 
 async function sign(
@@ -366,7 +331,8 @@ async function sign(
           throw new Refusal('plan-changed', say.evidence.countChanged)
       },
       act: madeRollsAct((session) => signAll(election, counted, { isComplete, allowsTwice }, session)),
-      onSigned: () => confirmCount(folder),
+      // The clerk has confirmed that no more files will come.
+      onSigned: async () => void (await enrolmentFile(folder).set({ standing: 'agreed' })),
     },
     form,
   )

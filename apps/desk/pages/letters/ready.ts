@@ -22,7 +22,7 @@ import { findPaperPlace } from '../../store/letters.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 /** The file with the election's data for the letters, as `psephos election show --json` prints it. */
-export const ELECTION_FILE = 'election.json'
+const ELECTION_FILE = 'election.json'
 
 export async function loadLetters(
   { texts }: DeskPageRequest,

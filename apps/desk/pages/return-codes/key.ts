@@ -15,11 +15,10 @@ import { paragraph } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { submitRow } from '../frame/patterns.ts'
+import { buttonLine, goToPage, submitRow } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
 import { letterKind } from '../letters/ready.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { buttonParagraph } from '../parts.ts'
 
 const PATH = 'return-key'
 
@@ -39,12 +38,8 @@ async function show(
   const { texts, now } = request
   const { uuid } = election
   const t = texts.digits.key
-  const tasks = linkTo('election', uuid)
   const task = findTask(election.snapshot, PATH)
-  if (task === undefined) return { goTo: tasks }
-
-  const pageUrl = linkTo(PATH, uuid)
-  const title = texts.elections.tasks['return-key']
+  if (task === undefined) return goToPage('election', uuid)
   if (task.state === 'todo') {
     const plan = await planReturnKeys(await request.network!.client(), election.folder.credentials)
     return signAct(
@@ -54,9 +49,9 @@ async function show(
     )
   }
 
-  const last = request.work.at(pageUrl)
+  const last = request.work.at(linkTo(PATH, uuid))
   return {
-    title,
+    title: texts.elections.tasks[PATH],
     body: [
       drawMessage(texts, say.returnKey.story),
       task.state === 'done' && [
@@ -69,7 +64,7 @@ async function show(
       ],
       task.obstacle && paragraph(texts.elections.obstacles[task.obstacle]),
       awaitedHtml(request, election, task),
-      buttonParagraph(tasks, texts.continue),
+      buttonLine('election', uuid, texts.continue),
     ],
   }
 }
@@ -83,9 +78,13 @@ function pagesOf({ progress: { letters } }: DeskElection): readonly string[] {
 async function test({ network, work }: DeskPageRequest, election: DeskElection): Promise<undefined> {
   if (findTask(election.snapshot, PATH)?.state !== 'done') return
 
-  const keyed = selectKeyed(election.members)
   await work.begin(linkTo(PATH, election.uuid), async (reporter) => {
     const client = await network!.client()
-    await testTrustees({ client, trust: network!.trust }, keyed, pagesOf(election), reporter)
+    await testTrustees(
+      { client, trust: network!.trust },
+      selectKeyed(election.members),
+      pagesOf(election),
+      reporter,
+    )
   })
 }

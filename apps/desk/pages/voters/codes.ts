@@ -6,6 +6,7 @@
 import * as z from 'zod'
 import { jsonOf } from '../../../../core/base/bytes.ts'
 import { hasFields } from '../../../../core/base/collections.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { replacementProblems } from '../../../office/acts/roll/maker.ts'
 import { madeRollsAct } from '../../../office/acts/roll/source-acts.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
@@ -48,7 +49,13 @@ import { drawTableLinks } from './table.ts'
 export const codesPage: DeskPage = electionPage({
   path: 'codes',
   show,
-  actions: { handover: redrawing(handover, show) },
+  actions: {
+    handover: redrawing(
+      async (request, election, form) =>
+        election.snapshot.files.roll === undefined ? undefined : handOverRoll(request, election, form),
+      show,
+    ),
+  },
   submit: async (request, election, form) =>
     isToDo(election.snapshot, 'codes') || mayMakeCodes(election.snapshot)
       ? showCodesSigning(request, election, form)
@@ -101,22 +108,14 @@ function nameMaker({ snapshot }: DeskElection): string {
 
 /** Offers to make the codes in another registrar's place. */
 export function drawTakeover({ texts }: DeskPageRequest, election: DeskElection): PageContent {
-  const form = electionForm('codes', election.uuid, button(texts.codes.takeOver, undefined, 'secondary'))
+  const label = texts.codes.takeOver
   return (
     mayMakeCodes(election.snapshot) &&
-    details(texts.codes.takeOver, [
+    details(label, [
       drawMessage(texts, say.roll.problems['rival-roll']({ name: nameMaker(election) })),
-      form,
+      electionForm('codes', election.uuid, button(label, undefined, 'secondary')),
     ])
   )
-}
-
-async function handover(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form: SubmittedForm,
-): Promise<PageResponse | undefined> {
-  return election.snapshot.files.roll === undefined ? undefined : handOverRoll(request, election, form)
 }
 
 /** The signing page for the codes of the list in use, or of an `offered` list that replaces it. */
@@ -139,11 +138,7 @@ export async function showCodesSigning(
     throw error
   })
   if (planned instanceof Error)
-    return askAboutNames(
-      request,
-      { path, fields: { election: uuid, ...fields } },
-      planned.values as UnclearNames,
-    )
+    return askAboutNames(request.texts, path, { election: uuid, ...fields }, planned.values as UnclearNames)
 
   const { problems: doubts, onRolls, ...codes } = planned
   const needsLetters = !codes.keepsCodes && election.single?.corrects !== undefined
@@ -208,8 +203,9 @@ function readAnswers(form: SubmittedForm | undefined): VoterAnswers {
 
 /** Draws one question for each name. No answer is proposed, because a wrong one gives a code to the wrong person. */
 function askAboutNames(
-  { texts }: DeskPageRequest,
-  { path, fields }: { readonly path: string; readonly fields: Readonly<Record<string, string>> },
+  texts: Texts,
+  path: string,
+  fields: Readonly<Record<string, string>>,
   { names, former }: UnclearNames,
 ): PageResponse {
   const t = texts.spares.identities

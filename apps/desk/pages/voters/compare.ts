@@ -120,11 +120,13 @@ async function askForFile(
     }
 
   const publisher = rolls.map((roll) => snapshot.nameOf(roll.publisher)).join(' / ')
+  // This clerk, who must sign a named maker's roll, may have signed an earlier one at this desk.
+  const hasLapsed = progress.comparedLists && hasSignedBefore(election.slowest!, snapshot.registrar!)
   const trust = papers ? undefined : askForTrust(request, linkTo('compare', uuid))
   return {
     ...common,
     body: [
-      comparing === 'sign' && hasLapsed(election) && paragraph(t.lapsed),
+      comparing === 'sign' && hasLapsed && paragraph(t.lapsed),
       paragraph(comparing === 'sign' ? t.story({ publisher }) : t.keepStory),
       electionFileForm('compare', uuid, [
         fileField('file', texts.registrarFile, errors),
@@ -135,11 +137,6 @@ async function askForFile(
       drawTakeover(request, election),
     ],
   }
-}
-
-/** Whether this clerk, who must sign a named maker's roll, has signed an earlier one at this desk. */
-function hasLapsed({ snapshot, progress, slowest }: DeskElection): boolean {
-  return progress.comparedLists !== undefined && hasSignedBefore(slowest!, snapshot.registrar!)
 }
 
 /**

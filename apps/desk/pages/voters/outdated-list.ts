@@ -3,7 +3,8 @@
  * and what to do.
  */
 
-import { addTo, setOf } from '../../../../core/base/collections.ts'
+import { addTo, indexBy, setOf } from '../../../../core/base/collections.ts'
+import { without } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { nameKey } from '../../../office/importing/voters/names.ts'
@@ -13,6 +14,7 @@ import type { ListedVoter, VoterList } from '../../../office/importing/voters/vo
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadAcceptedList, pairVoters } from '../../model/voters/list.ts'
 import { keepsOldAddresses, matchByName } from '../../model/voters/newer-addresses.ts'
+import { listNames } from '../../store/lists.ts'
 import { block, facts, type LabelledValue, largePanel, paragraph } from '../frame/components.ts'
 import { linkLine, paragraphs } from '../frame/patterns.ts'
 import { namesText } from '../phrases.ts'
@@ -48,7 +50,12 @@ export async function drawOutdatedPeople(
   const t = texts.elections
   const { voters: accepted, address } = earlier
   const newest = list.voters
-  const { changed, shared } = compareSharedNames(accepted, newest)
+  const matches = matchByName(accepted, newest)
+  const changed = [...matches].flatMap(([voter, match]) => (haveSameVotes(match, voter) ? [] : voter.name))
+  // The desk cannot tell the people apart who share a name.
+  const newestNames = setOf(newest, keyOf)
+  const unmatched = without(accepted, matches).filter((voter) => newestNames.has(keyOf(voter)))
+  const shared = listNames([...indexBy(unmatched, keyOf).values()])
   const people = drawNameCounts(texts, NAMES_SHOWN, [
     [t.onlyNewest, findExtraNames(newest, accepted)],
     [t.onlyAccepted, findExtraNames(accepted, newest)],
@@ -105,36 +112,13 @@ export function drawNameCounts(
  */
 function findExtraNames(list: readonly ListedVoter[], otherList: readonly ListedVoter[]): readonly string[] {
   const left = new Map<string, number>()
-  for (const { name } of otherList) addTo(left, nameKey(name))
-
-  const names: string[] = []
-  for (const { name } of list) {
-    const count = left.get(nameKey(name)) ?? 0
-    if (count === 0) names.push(name)
-    else left.set(nameKey(name), count - 1)
-  }
-  return names
+  for (const voter of otherList) addTo(left, keyOf(voter))
+  return list.flatMap((voter) => {
+    addTo(left, keyOf(voter), -1)
+    return left.get(keyOf(voter))! < 0 ? voter.name : []
+  })
 }
 
-/**
- * Compares the people whose names are on both lists. `changed` names those with a new weight. `shared` has
- * the names that several people share, because the desk cannot tell these people apart.
- */
-function compareSharedNames(
-  accepted: readonly ListedVoter[],
-  newest: readonly ListedVoter[],
-): { readonly changed: readonly string[]; readonly shared: readonly string[] } {
-  const matches = matchByName(accepted, newest)
-  const newestNames = setOf(newest, ({ name }) => nameKey(name))
-  const changed: string[] = []
-  const shared = new Map<string, string>()
-
-  for (const voter of accepted) {
-    const match = matches.get(voter)
-    const key = nameKey(voter.name)
-    if (match === undefined && newestNames.has(key)) shared.set(key, voter.name)
-    if (match !== undefined && !haveSameVotes(match, voter)) changed.push(voter.name)
-  }
-
-  return { changed, shared: [...shared.values()] }
+function keyOf({ name }: ListedVoter): string {
+  return nameKey(name)
 }

@@ -5,8 +5,9 @@
 
 import { votesText } from '../../../../client/format/votes.ts'
 import { objectFrom, sumBigInts } from '../../../../core/base/collections.ts'
-import { collect, compact, unique } from '../../../../core/base/lists.ts'
+import { collect, compact, unique, without } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { isUpcoming } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { formatAddressLines, isPrinted } from '../../../office/importing/voters/addresses/address.ts'
@@ -14,14 +15,19 @@ import { VOTER_MAPPING } from '../../../office/importing/voters/mapping.ts'
 import { openColumns } from '../../../office/importing/voters/open-columns.ts'
 import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
 import { checkPostalAddresses, listWarnings } from '../../../office/importing/voters/warnings.ts'
-import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
 import { findTooFine, listWeightWarning, voteWeightOf } from '../../../office/register/codes/weight-report.ts'
 import { votesWithoutExchange } from '../../../office/register/rolls/exchange/weights.ts'
 import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { isCosigned, isToDo, mayReplaceRoll } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
-import { differencesOf, hasList, loadAcceptedList, offerList } from '../../model/voters/list.ts'
+import {
+  differencesOf,
+  hasList,
+  type ListDifferences,
+  loadAcceptedList,
+  offerList,
+} from '../../model/voters/list.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
 import { adoptIfFitting } from '../../model/voters/stored-register.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
@@ -43,14 +49,7 @@ import {
 import { electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { buttonLine, submitRow } from '../frame/patterns.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  linkTo,
-  type PageResponse,
-} from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { translateAll } from '../phrases.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { showCodesSigning } from './codes.ts'
@@ -115,7 +114,7 @@ async function showVoters(
 
   // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until
   // voting opens, it can compare the new list with that roll's register.
-  const areMade = isFixed(election) || (election.acceptedRoll && !mayFixRegister(election.slowest!))
+  const areMade = isFixed(election) || (election.acceptedRoll && !isUpcoming(election.slowest!))
   if (!areMade && (request.query.newer !== undefined || errors.list !== undefined))
     return { title: t.replace, back: [linkTo('voters', uuid), texts.back], errors, body: upload }
 
@@ -171,9 +170,12 @@ async function findWardHeadings(
 
   // A column such as "Deceased" must keep its warning.
   const marks = openColumns(list.layout).flatMap(({ column, isMark }) =>
-    isMark ? list.layout.headings[column] : [],
+    isMark ? list.layout.headings[column]! : [],
   )
-  return wardColumns(list).flatMap(({ heading }) => (marks.includes(heading) ? [] : heading))
+  return without(
+    wardColumns(list).map(({ heading }) => heading),
+    marks,
+  )
 }
 
 /** Maximum number of rows and of names that the page shows. */
@@ -204,10 +206,11 @@ async function drawPreview(
   const wards = await findWardHeadings(election, list)
   const allotment = papers && allot(papers.series, list)
   const earlier = await loadAcceptedList(folder, progress)
-  const differences = earlier && differencesOf(earlier.voters, voters)
-  const changes = differences
+  const changes = earlier
     ? [
-        ...(['added', 'removed', 'changed'] as const).map((kind) => [t[kind], differences[kind]] as const),
+        ...Object.entries(differencesOf(earlier.voters, voters)).map(
+          ([kind, names]) => [t[kind as keyof ListDifferences], names] as const,
+        ),
         ...compareColumns(texts, earlier, list),
       ]
     : []
@@ -295,7 +298,7 @@ async function uploadList(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
-): Promise<PageResponse | undefined> {
+): FormOutcome {
   const offered = await storeUploadedList(request, election, 'voters', form)
   return offered
     ? offerList(election, offered)
@@ -306,12 +309,10 @@ async function answerMapping(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
-): Promise<DeskScreen | undefined> {
+): FormOutcome {
   const { offered } = election.progress
-  if (offered === undefined) return undefined
-  return submitMapping(await loadImport(request, election, 'voters', offered), form, (next) =>
-    offerList(election, next),
-  )
+  const current = offered && (await loadImport(request, election, 'voters', offered))
+  return current && submitMapping(current, form, (next) => offerList(election, next))
 }
 
 /**

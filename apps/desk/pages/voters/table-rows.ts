@@ -73,9 +73,7 @@ export async function loadRows(election: DeskElection, list?: VoterList): Promis
   const files = [fileIn(folder.path, 'paper.json'), fileIn(folder.path, 'mail.jsonl')]
   const version = [progress.printed, await registerOf(election), logsIn(snapshot), list === undefined]
   const known = await cache.read(files, async () => new WeakMap(), version)
-  const rows = known.get(electorate) ?? (await buildRows(election, electorate, list))
-  known.set(electorate, rows)
-  return rows
+  return known.get(electorate) ?? known.getOrInsert(electorate, await buildRows(election, electorate, list))
 }
 
 async function buildRows(
@@ -86,9 +84,9 @@ async function buildRows(
   const rows = list ? listRows(list) : []
   const mails = await mailLogOf(election.folder).read()
   const findStates = await loadStateFinder(election, mails)
-  const matches = list ? matchPeople(people, list) : []
+
   const listed = rows.map((row, index): VoterRow => {
-    const person = matches[index]
+    const person = indexListed(people).get(identityOf(row.voter))
     if (person === undefined) return { ...row, states: ['noCode'] }
     return {
       ...withEmail(row, mails.addresses.get(person.credential)),
@@ -111,16 +109,10 @@ async function buildRows(
   return [...listed, ...unlisted, ...missing]
 }
 
-type Matches = readonly (RegisteredVoter | undefined)[]
-const matched = new WeakMap<readonly RegisteredVoter[], Matches>()
-
-/** Finds each voter of the list in the register. The desk reads `people` anew when the list changes. */
-function matchPeople(people: readonly RegisteredVoter[], { voters }: VoterList): Matches {
-  return matched.getOrInsertComputed(people, () => {
-    const byVoter = indexBy(people, (person) => person.listed && identityOf(person.listed))
-    return voters.map((voter) => byVoter.get(identityOf(voter)))
-  })
-}
+/** Finds the person of a register for a voter of the list. */
+const indexListed = memoize((people: readonly RegisteredVoter[]) =>
+  indexBy(people, (person) => person.listed && identityOf(person.listed)),
+)
 
 function identityOf({ name, id, email }: VoterRow['voter']): string {
   return `${name}\n${id}\n${email}`

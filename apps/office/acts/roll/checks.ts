@@ -13,6 +13,8 @@ import { recordsIn } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { Asker, Scope } from '../offer.ts'
 
+const { errors } = say.roll
+
 /** The elections that an id names. Ballot papers take their rolls together. */
 interface Named {
   readonly selected: readonly Member[]
@@ -51,8 +53,7 @@ export function checkRollSignature(group: Named, asker: RollAsker): Scope {
   const members = open.filter(({ pendingRolls }) =>
     pendingRolls.some(({ received, chunks }) => received === chunks),
   )
-  if (members.length === 0)
-    throw new Refusal('roll-unknown', say.roll.errors.none({ election: open[0]!.uuid }))
+  if (members.length === 0) throw new Refusal('roll-unknown', errors.none({ election: open[0]!.uuid }))
   return { members }
 }
 
@@ -85,7 +86,7 @@ function selectOpen({ selected }: Named, { registrar }: RollAsker, endedCode: st
     const member = selected.find((one) => !hasEndedWithoutResult(one)) ?? selected[0]!
     if (!hasEndedWithoutResult(member)) throw acceptedRefusal(member)
     const { reason = '–' } = member
-    throw new Refusal(endedCode, say.roll.errors.abandoned({ name: member.title, reason }))
+    throw new Refusal(endedCode, errors.abandoned({ name: member.title, reason }))
   }
 
   const own = open.filter((member) => isRegistrarOf(member, registrar))
@@ -95,14 +96,13 @@ function selectOpen({ selected }: Named, { registrar }: RollAsker, endedCode: st
 
 /** Says that an election has accepted a roll. */
 export function acceptedRefusal({ uuid: election, voters, roll }: Member, code = 'roll-exists'): Refusal {
-  return new Refusal(code, say.roll.errors.accepted({ election, voters, hash: toHex(roll!.hash) }))
+  return new Refusal(code, errors.accepted({ election, voters, hash: toHex(roll!.hash) }))
 }
 
 /** Says which registrar must make the codes, and sign their roll first. */
 export function otherMakerRefusal(member: Member, { genesis }: Pick<RollAsker, 'genesis'>): Refusal {
-  const t = say.roll.errors
-  const name = genesis ? nameOf(genesis, 'registrar', findFixedMaker(member)!) : t.firstRegistrar
+  const name = genesis ? nameOf(genesis, 'registrar', findFixedMaker(member)!) : errors.firstRegistrar
   return member.terms.maker
-    ? new Refusal('not-maker', t.notMaker({ name }))
-    : new Refusal('not-printer', t.notPrinter({ name }))
+    ? new Refusal('not-maker', errors.notMaker({ name }))
+    : new Refusal('not-printer', errors.notPrinter({ name }))
 }

@@ -8,7 +8,7 @@ import type { Client } from '../../../../client/connection/client.ts'
 import { type Member, memberFor, memberOf } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { indexBy, setOf } from '../../../../core/base/collections.ts'
-import { itemsAt, mapAsync } from '../../../../core/base/lists.ts'
+import { collect, countWhere, itemsAt, mapAsync } from '../../../../core/base/lists.ts'
 import { choicesIn } from '../../../../core/election/rules/choice.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
@@ -66,16 +66,14 @@ export async function findPaperVoters(
 
     const isChosen = choices.includes(member.number)
     const lines = isChosen && (await hasPeople(paths)) ? await readRegister('', paths.register) : []
-    const entitled = isChosen
-      ? lines.flatMap((line) => find(line) ?? [])
-      : itemsAt(list, allotted[member.number]!)
+    const entitled = isChosen ? collect(lines, find) : itemsAt(list, allotted[member.number]!)
     const voters = entitled.filter((voter) => isEnrolled.has(personKey(voter)))
     if (!hasEndedWithoutResult(record)) requireFit(record, voters, entitled)
     return voters
   })
 
   const chosen = itemsAt(papers, choices).map((voters) => indexBy(voters, personKey))
-  const odd = enrolled.filter((voter) => chosen.filter((paper) => paper.has(personKey(voter))).length !== 1)
+  const odd = enrolled.filter((voter) => countWhere(chosen, (paper) => paper.has(personKey(voter))) !== 1)
   if (choices.length > 0 && odd.length > 0)
     throw new Refusal('register-unfit', say.choice.notOne({ names: quotedNames(odd.map(labelOf)) }))
   return papers

@@ -2,7 +2,7 @@
 
 import { votesText } from '../../../../client/format/votes.ts'
 import type { Member } from '../../../../client/group/member.ts'
-import { sortNumbers, unique } from '../../../../core/base/lists.ts'
+import { collect, compact, sortNumbers, unique } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -41,10 +41,9 @@ export function findExchangeGaps(
     ...votesWithoutExchange(exchanges, list, scale),
     ...groupsWithoutExchange(exchanges).map(({ weight }) => votesText(weight, scale)),
   ]
-  const small = exchanges.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
-    voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
+  const sizes = sortNumbers(unique(collect(exchanges, ({ voters }) => voters))).filter(
+    (size) => size < EXCHANGE_VOTERS_MIN,
   )
-  const sizes = sortNumbers(unique(small))
 
   const t = say.roll.problems
   return listProblems({
@@ -63,21 +62,19 @@ export function findExchangeLosses(
   const living = held.filter(canHaveResult)
   const short = living
     .filter(({ record }) => isShortExchange(record))
-    .map(({ planned, timeZone: zone = machineTimeZone() }) => {
-      return {
-        code: 'short-exchange',
-        message: t['short-exchange']({
-          from: briefTime(planned.opensAt, zone),
-          to: briefTime(planned.closesAt, zone),
-        }),
-      }
-    })
+    .map(({ planned, timeZone: zone = machineTimeZone() }) => ({
+      code: 'short-exchange',
+      message: t['short-exchange']({
+        from: briefTime(planned.opensAt, zone),
+        to: briefTime(planned.closesAt, zone),
+      }),
+    }))
   const lost = listExchanges(held.filter(hasEndedWithoutResult), rolls).map(({ weight, group }): Problem => {
     const sizes = listExchanges(all, rolls).flatMap((other) =>
       other.weight === weight && other.group === group ? (other.voters ?? []) : [],
     )
-    const enrolled = sizes.length > 0 ? [t.hadEnrolled({ enrolled: Math.max(...sizes) })] : []
-    const sentences = [t['exchange-lost']({ weight: Number(weight) }), ...enrolled]
+    const enrolled = sizes.length > 0 && t.hadEnrolled({ enrolled: Math.max(...sizes) })
+    const sentences = compact([t['exchange-lost']({ weight: Number(weight) }), enrolled])
     return { code: 'exchange-lost', message: (texts) => sentences.map((word) => word(texts)).join(' ') }
   })
   const lacksBallots = living.some(({ roll, voted }) => voted < (roll?.voters ?? 0))

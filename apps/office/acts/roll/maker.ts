@@ -32,6 +32,8 @@ import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
 import { otherMakerRefusal } from './checks.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 
+const { errors } = say.roll
+
 /** An election that names a maker, and what a registrar is about to do in it. */
 export interface MakersElection {
   readonly client: Client
@@ -44,16 +46,16 @@ export interface MakersElection {
 
 /** Adds its register's fingerprint to a roll. Fails unless one register is sealed for exactly this roll. */
 export function withFingerprint(roll: RollFile, uuid: string, registers: readonly RegisterFile[]): RollFile {
-  const [register] = registers
-  const fingerprint =
-    registers.length === 1 && isSealedFor(register!, roll, uuid) && register!.fingerprint(roll.hash)
-  if (fingerprint) return { ...roll, fingerprint }
-  throw new Refusal('register-unsealed', say.roll.errors.unsealed({ election: uuid }))
-}
-
-function isSealedFor(register: RegisterFile, roll: RollFile, uuid: string): boolean {
-  const sealed = register.proven()
-  return sealed?.uuid === uuid && isSealedRoll(sealed, roll) && hasOneLineEach(linesIn(register), roll)
+  const register = registers.length === 1 ? registers[0] : undefined
+  const sealed = register?.proven()
+  if (
+    register &&
+    sealed?.uuid === uuid &&
+    isSealedRoll(sealed, roll) &&
+    hasOneLineEach(linesIn(register), roll)
+  )
+    return { ...roll, fingerprint: register.fingerprint(roll.hash)! }
+  throw new Refusal('register-unsealed', errors.unsealed({ election: uuid }))
 }
 
 /** Whether a register has exactly one line for each entry of a roll. */
@@ -66,18 +68,16 @@ export function hasOneLineEach(lines: readonly RegisterEntry[], roll: RollFile):
 
 /** Fails unless a registrar may publish or sign this roll. `id` is the election or series that it names. */
 export function requireMakerFirst(
-  election: MakersElection,
+  { record, registrar, series }: MakersElection,
   roll: RollFile,
   { id, publishes }: { readonly id: string; readonly publishes?: boolean | undefined },
 ): void {
-  const { record, registrar, series } = election
   if (registrar === undefined || record.roll !== undefined) return
 
   // A new roll drops signatures. Papers that are signed one by one could end up with different codes.
-  if (series !== undefined && id !== series)
-    throw new Refusal('usage', say.roll.errors.papersTogether({ id: series }))
+  if (series !== undefined && id !== series) throw new Refusal('usage', errors.papersTogether({ id: series }))
   if (publishes && isNewRoll(record, roll) && rollsLeft(memberFor(record)) === 0)
-    throw new Refusal('refused', say.roll.errors.rollsUsed({ count: MAX_ROLL_REPLACEMENTS }))
+    throw new Refusal('refused', errors.rollsUsed({ count: MAX_ROLL_REPLACEMENTS }))
 }
 
 /**
@@ -87,24 +87,22 @@ export function requireMakerFirst(
 export async function withOwnRegister(
   { record, registrar, series }: MakersElection,
   roll: RollFile,
-  { directory, register }: { readonly directory: string; readonly register: string },
+  directory: string,
+  register: string,
 ): Promise<RollFile> {
   const { uuid } = record.draft
   if (registrar === undefined || roll.fingerprint !== undefined) return roll
   if (isNamedCodeMaker(record, registrar) && (await pathExists(await credentialsIn(directory))))
     return withFingerprint(roll, uuid, [await readRegisterFile(uuid, register)])
-  throw new Refusal(
-    'usage',
-    say.roll.errors.coversRegister({ election: uuid }),
-    series ? 'add-voters' : 'add-lists',
-  )
+  throw new Refusal('usage', errors.coversRegister({ election: uuid }), series ? 'add-voters' : 'add-lists')
 }
 
 /** Fails unless the maker has signed the roll's register, or is about to sign it. */
-export async function requireMakersRegister(election: MakersElection, roll: RollFile): Promise<void> {
-  const { client, record, registrar } = election
-  const { fingerprint } = roll
-  if (fingerprint === undefined) return
+export async function requireMakersRegister(
+  { client, record, registrar }: MakersElection,
+  roll: RollFile,
+): Promise<void> {
+  if (roll.fingerprint === undefined) return
   if (record.roll === undefined) {
     const isUnsigned = lacksMakerSignature(record) || isNewRoll(record, roll)
     if (registrar === undefined ? isUnsigned : isNamedCodeMaker(record, registrar)) return
@@ -118,7 +116,7 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
   if (lacksMakerSignature(now))
     throw otherMakerRefusal(memberFor(record), { genesis: await client.genesis() })
   if (isAsMakerSigned(now, roll)) return
-  throw new Refusal('register-differs', say.roll.errors.otherRegister)
+  throw new Refusal('register-differs', errors.otherRegister)
 }
 
 /** Whether the maker has not begun to publish this roll, or has replaced it. */

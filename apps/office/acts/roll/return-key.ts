@@ -79,8 +79,7 @@ export async function requireFitForReturnCodes(client: Client, record: ElectionR
   }
 
   const fault = returnCodesError(record.draft, [...byInstitution.values()])
-  if (fault === undefined) return
-  throw new Refusal('return-codes-unfit', say.returnKey.unfit({ fault }))
+  if (fault !== undefined) throw new Refusal('return-codes-unfit', say.returnKey.unfit({ fault }))
 }
 
 /**
@@ -135,17 +134,17 @@ async function signReturnKeys(
   session: SigningSession,
   pages: readonly string[] = [],
 ): Promise<readonly ReturnKeyStatus[]> {
-  const standings: ReturnKeyStatus[] = []
-  for (const [i, returnSecret] of secrets.entries()) {
-    const { uuid: election, title: name } = returnSecret.read
-    const state = content[i]!
-    if (state === 'due') await sendKey(returnSecret.read, returnSecret, session)
-    standings.push({ election, name, state: state === 'due' ? 'sent' : state })
-  }
+  for (const [i, secret] of secrets.entries()) if (content[i] === 'due') await sendKey(secret, session)
 
-  const keyed = secrets.filter((_, i) => standings[i]!.state === 'sent').map(({ read }) => read)
-  await testTrustees(session, keyed, pages, session.reporter)
-  return standings
+  const states = content.map((state) => (state === 'due' ? 'sent' : state))
+  const members = secrets.map(({ read }) => read)
+  await testTrustees(
+    session,
+    members.filter((_, i) => states[i] === 'sent'),
+    pages,
+    session.reporter,
+  )
+  return members.map(({ uuid, title }, i) => ({ election: uuid, name: title, state: states[i]! }))
 }
 
 /** Sends the keys that the printer's own signatures have made due. Returns the elections after that. */
@@ -179,8 +178,7 @@ async function fetchKeyState({
 }
 
 async function sendKey(
-  read: CertifiedMember,
-  returnSecret: ReturnSecret,
+  { read, ...returnSecret }: ReturnKeyPlan['secrets'][number],
   session: SigningSession,
 ): Promise<void> {
   const { uuid, title: name } = read

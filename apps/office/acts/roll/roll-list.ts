@@ -26,12 +26,7 @@ import {
   type VoterMark,
 } from '../../register/codes/compare.ts'
 import { canBeExchanged, heldExchanges } from '../../register/codes/fixed-registers.ts'
-import {
-  linesIn,
-  type RegisterEntry,
-  type RegisterFile,
-  readRegisterFile,
-} from '../../register/codes/register.ts'
+import { linesIn, type RegisterEntry, readRegisterFile } from '../../register/codes/register.ts'
 import { letterCounts, type RollFile, rollOfPeople } from '../../register/codes/roll.ts'
 import type { SealedFor } from '../../register/codes/seal.ts'
 import { compareSpares, requireSpares } from '../../register/codes/signed-roll.ts'
@@ -99,6 +94,8 @@ interface ComparedRoll extends RollFile {
   readonly file: string
 }
 
+const { errors } = say.roll
+
 const NO_PEOPLE = { unlisted: [], people: [], lines: [], registers: [] }
 
 /** Compares a roll with the list of voters and the registers, and throws if they do not match. */
@@ -116,10 +113,10 @@ export async function compareWithList(
   const { register: files = [], despiteExchange, signer } = options
   const path = options.list?.path
   if (path === undefined && files.length > 0)
-    throw new Refusal('usage', say.roll.errors.needsList({ about: 'register' }), 'add-voters')
+    throw new Refusal('usage', errors.needsList({ about: 'register' }), 'add-voters')
   const mayOmit = options.missing === 'omit'
   if (mayOmit && files.length === 0)
-    throw new Refusal('usage', say.roll.errors.needsList({ about: 'omitted' }), 'add-lists')
+    throw new Refusal('usage', errors.needsList({ about: 'omitted' }), 'add-lists')
 
   if (path === undefined || list === undefined) {
     requireEligibleUnlisted(roll, target)
@@ -134,8 +131,7 @@ export async function compareWithList(
   if (target) await requireNoExchanges(target, entries.length)
   const record = target?.record
   const uuid = record?.draft.uuid ?? ''
-  const loaded: RegisterFile[] = []
-  for (const registerFile of files) loaded.push(await readRegisterFile(uuid, registerFile))
+  const loaded = await Array.fromAsync(files, (path) => readRegisterFile(uuid, path))
 
   const exchange = record && exchangeIn(record.draft.questions)
   const others = target ? await otherExchanges(target.client, target.record) : []
@@ -148,13 +144,17 @@ export async function compareWithList(
   )
   const spares = compareSpares(roll, loaded)
   const compared = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
-  await requireAllEligible(target, compared, list)
-  const proofs = loaded.map((register) => register.proven())
+  // A quorum must count all listed people, also if the roll leaves some out, or is that of an exchange.
+  if (target && (exchange || compared.omitted.length > 0))
+    requireEligible(
+      (exchange ? await target.client.election(exchange.election) : target).record,
+      weightsOf(list),
+    )
   const own = loaded.filter(({ people }) => registers.includes(people))
-  const ownProofs = own.map((register) => proofs[loaded.indexOf(register)])
+  const proofs = new Map(loaded.map((register) => [register, register.proven()]))
   const isOpen = !exchange && !record?.roll
-  for (const [i, { people }] of own.entries())
-    requireOwnRoll(roll, uuid, ownProofs[i], people.length + spares.length, isOpen)
+  for (const register of own)
+    requireOwnRoll(roll, uuid, proofs.get(register), register.people.length + spares.length, isOpen)
   const fingerprinted = record && provisionsOf(record).maker ? withFingerprint(roll, uuid, loaded) : roll
 
   const people = compared.voters
@@ -165,18 +165,21 @@ export async function compareWithList(
     people,
     tickets: entries.map(({ credential }) => toHex(credential)),
   }
-  const groups = { others, given, list, signer, despiteExchange }
-  const comparedRolls = holders
-    ? await requireOneGroupEach(holders, groups, collector.under('other-groups'))
-    : []
+  const rivals = { others, given, list, signer, despiteExchange }
+  const groups = holders && {
+    holders,
+    comparedRolls: await requireOneGroupEach(holders, rivals, collector.under('other-groups')),
+  }
 
   noteGaps(compared, collector)
   // Anybody could have written a register without a valid seal.
-  const unproven = options.unproven === 'trust' ? [] : files.filter((_, i) => proofs[i] === undefined)
+  const unproven =
+    options.unproven === 'trust' ? [] : files.filter((_, i) => proofs.get(loaded[i]!) === undefined)
   if (unproven.length > 0 && options.unproven === 'refuse')
-    throw new Refusal('register-unproven', say.roll.errors.unproven)
+    throw new Refusal('register-unproven', errors.unproven)
   for (const unsealed of unproven) collector.add('unsealed', say.unsealed({ file: unsealed }))
-  if (isOpen && isPartlySealed(ownProofs)) collector.add('partly-sealed', say.partlySealed)
+  if (isOpen && isPartlySealed(own.map((register) => proofs.get(register))))
+    collector.add('partly-sealed', say.partlySealed)
 
   return {
     roll: fingerprinted,
@@ -185,26 +188,14 @@ export async function compareWithList(
     people,
     lines: [...people, ...spares],
     registers: own.map(linesIn),
-    groups: holders && { holders, comparedRolls },
+    groups,
   }
-}
-
-/** Fails if a roll leaves out listed people, or is that of an exchange, and a quorum would not count them all. */
-async function requireAllEligible(
-  target: RollTarget | undefined,
-  { omitted }: ComparedPeople,
-  list: VoterList['voters'],
-): Promise<void> {
-  const exchange = target && exchangeIn(target.record.draft.questions)
-  if (target === undefined || (exchange === undefined && omitted.length === 0)) return
-  const { record } = exchange ? await target.client.election(exchange.election) : target
-  requireEligible(record, weightsOf(list))
 }
 
 /** A roll without spares may have only those who enrolled. Only a list of voters shows that it has all. */
 function requireEligibleUnlisted(roll: RollFile, target: RollTarget | undefined): void {
   if (target === undefined || letterCounts(roll).spareLetters > 0) return
-  requireEligible(target.record, [], new Refusal('eligible-missing', say.roll.errors.mayOmit, 'add-voters'))
+  requireEligible(target.record, [], new Refusal('eligible-missing', errors.mayOmit, 'add-voters'))
 }
 
 /** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */
@@ -217,13 +208,13 @@ async function fetchExpectedVoters(
   const listed = options.list?.voters
   if (oldRegister === undefined) return listed
   if (target === undefined || listed === undefined)
-    throw new Refusal('usage', say.roll.errors.needsList({ about: 'original' }), 'add-voters')
+    throw new Refusal('usage', errors.needsList({ about: 'original' }), 'add-voters')
 
   const { client, record } = target
   const book = await loadOriginalRegister(client, memberFor(record), { ...options, oldRegister })
   const { draft, roll } = book.elections[0]!.record
   if (roll === undefined)
-    throw new Refusal('usage', say.roll.errors.noOldRegister({ election: draft.uuid }), 'omit-old-register')
+    throw new Refusal('usage', errors.noOldRegister({ election: draft.uuid }), 'omit-old-register')
 
   if (signer !== undefined) {
     // The old register says who was removed, so a later one could take any voter off the list.
@@ -251,14 +242,11 @@ function requireOwnRoll(
   comparesForm: boolean,
 ): void {
   if (uuid !== '' && (sealed?.uuid ?? uuid) !== uuid)
-    throw new Refusal(
-      'register-unfit',
-      say.roll.errors.otherElection({ sealed: sealed!.uuid!, election: uuid }),
-    )
+    throw new Refusal('register-unfit', errors.otherElection({ sealed: sealed!.uuid!, election: uuid }))
 
   if (!comparesForm || lines !== roll.voters || sealed?.roll === undefined) return
   if (!isSealedRoll(sealed, roll))
-    throw new Refusal('register-unfit', say.roll.errors.changedCopy({ file: roll.file }))
+    throw new Refusal('register-unfit', errors.changedCopy({ file: roll.file }))
 }
 
 /**
@@ -268,11 +256,7 @@ function requireOwnRoll(
 async function requireNoExchanges({ client, record: { draft } }: RollTarget, voters: number): Promise<void> {
   const exchanges = await fetchExchanges(client, draft.uuid)
   if (!canBeExchanged(heldExchanges(exchanges), voters)) return
-  throw new Refusal(
-    'register-unfit',
-    say.roll.errors.forgedRegister({ election: draft.uuid }),
-    'omit-register',
-  )
+  throw new Refusal('register-unfit', errors.forgedRegister({ election: draft.uuid }), 'omit-register')
 }
 
 /**

@@ -156,10 +156,11 @@ export async function planRolls(
   const papers = isPaperGroup(group) ? group : undefined
   if (papers && registrar && !publishes && list === undefined)
     throw new Refusal('usage', say.roll.errors.needsList({ about: 'papers' }), 'add-voters')
-  const around = papers ?? (await fetchPapersAround(client, group.members[0]!.read.record))
-  if (registrar && around && !papers) requireUnchosen(around, group.members[0]!.read.record)
+  const first = group.members[0]!.read.record
+  const around = papers ?? (await fetchPapersAround(client, first))
+  if (registrar && around && !papers) requireUnchosen(around, first)
 
-  const plan = await withProblems(reporter, async (collector) => {
+  const { all, rolls, register, ...checked } = await withProblems(reporter, async (collector) => {
     const check = async (uuid: string, files: RollPaths, listInput: ListInput): Promise<CheckedRoll> => {
       const roll = { ...(input.content ?? (await readRoll(files.roll))), file }
       return checkMemberRoll(
@@ -177,7 +178,6 @@ export async function planRolls(
     return { all, rolls: [all], register: input.register?.[0] ?? ownRegister }
   })
 
-  const { all, rolls, register } = plan
   const {
     member: { record },
     compared,
@@ -189,10 +189,11 @@ export async function planRolls(
   )
   const problems = [
     ...secrecy.problems,
-    ...plan.problems,
+    ...checked.problems,
     ...custodyProblems(custody),
     ...(registrar ? replacementProblems(rolls) : []),
-    ...(list ? findListProblems(list, papers) : []),
+    ...toProblems('voters', list ? listWarnings(list) : []),
+    ...toProblems('papers', list && papers ? allot(papers.series, list).doubts : []),
     ...(around && !papers ? await checkRevocations(client, record, around, register, input) : []),
   ]
 
@@ -219,14 +220,6 @@ export async function planRolls(
     notes: input.signer?.key,
     pathNote: isNoted ? [id, resolve(register)] : undefined,
   }
-}
-
-/** Returns the doubts about the lines of a list, and about the values that decide who gets which paper. */
-function findListProblems(list: VotersFile, papers: PaperGroup | undefined): readonly Problem[] {
-  return [
-    ...toProblems('voters', listWarnings(list)),
-    ...toProblems('papers', papers ? allot(papers.series, list).doubts : []),
-  ]
 }
 
 /** Warns if the roll of a corrected paper has a code that another paper has revoked, or may have one. */
@@ -307,7 +300,8 @@ async function checkMemberRoll(
   const papers = isCorrectedElectionCopy(record) ? undefined : input.around
   const makersElection = provisionsOf(record).maker && { client, record, registrar, series: papers?.id }
   if (makersElection) requireMakerFirst(makersElection, roll, input)
-  requireEnoughVoters(record, rollOfPeople(roll).voters)
+  const people = rollOfPeople(roll)
+  requireEnoughVoters(record, people.voters)
   await requireFitForReturnCodes(client, record)
 
   if (registrar) {
@@ -321,16 +315,12 @@ async function checkMemberRoll(
   const isExchanged = await checkExchanges(client, record, roll, input, collector)
   const comparison = await compareWithList(roll, { client, record }, input, collector)
 
-  let fingerprinted = comparison.roll
-  if (makersElection) {
-    fingerprinted = await withOwnRegister(makersElection, fingerprinted, {
-      directory,
-      register: input.ownRegister,
-    })
-    await requireMakersRegister(makersElection, fingerprinted)
-  }
+  const fingerprinted = makersElection
+    ? await withOwnRegister(makersElection, comparison.roll, directory, input.ownRegister)
+    : comparison.roll
+  if (makersElection) await requireMakersRegister(makersElection, fingerprinted)
 
-  const weights = weightReport(rollOfPeople(roll).weights)
+  const weights = weightReport(people.weights)
   return {
     ...comparison,
     ...standingOf(member, fingerprinted),

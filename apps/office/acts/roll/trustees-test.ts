@@ -7,7 +7,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client } from '../../../../client/connection/client.ts'
 import type { CertifiedElection, TrustRoot } from '../../../../client/types.ts'
-import { mapAsync } from '../../../../core/base/lists.ts'
+import { flatMapAsync } from '../../../../core/base/lists.ts'
 import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
@@ -75,13 +75,12 @@ async function fetchSilent(
   client: Client,
   elections: readonly CertifiedElection[],
 ): Promise<readonly Silent[]> {
-  const silences = await mapAsync(elections, async ({ record: { draft }, ceremony }) => {
+  return flatMapAsync(elections, async ({ record: { draft }, ceremony }) => {
     const { answering, threshold } = await client.returnMembers(draft.uuid)
     const silent = ceremony.members.filter((_, i) => !answering.includes(i + 1))
     const names = oneLine(silent.map(({ place }) => allTrustees(draft)[place]!.name).join(', '))
     return silent.length === 0 ? [] : [{ names, threshold }]
   })
-  return silences.flat()
 }
 
 function unlessInterrupted(error: unknown): undefined {

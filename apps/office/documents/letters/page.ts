@@ -199,9 +199,9 @@ function fieldHtml(
       return pagesHtml(content)
     case 'where':
       return content.where === '' ? pagesHtml(content) : userText(content.where)
-    case 'papers':
-      return listHtml(content, 'conjunction', content.papers ?? [], (name) => bold(userText(name)))
     default:
+      if (field === 'papers')
+        return listHtml(content, 'conjunction', content.papers ?? [], (name) => bold(userText(name)))
       return userText(content[field] ?? '')
   }
 }

@@ -30,8 +30,8 @@ export async function codesFolder(
 ): Promise<{ readonly folder: string; readonly hasCodes: boolean }> {
   for (let number = 1; ; number++) {
     const folder = number === 1 ? usual : `${usual}-${number}`
-    const existence = await mapAsync(await listCodeFiles(folder), pathExists)
-    if (!existence.includes(true)) return { folder, hasCodes: false }
+    if (!(await mapAsync(await listCodeFiles(folder), pathExists)).includes(true))
+      return { folder, hasCodes: false }
     const head = await text(createReadStream(await registerIn(folder), { end: HEAD_BYTES })).catch(() => '')
     if (head.includes(`seal:${id}:`)) return { folder, hasCodes: true }
   }

@@ -6,7 +6,8 @@
  */
 
 import { join } from 'node:path'
-import { mapAsync } from '../../../../core/base/lists.ts'
+import { compact, flatMapAsync } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
 import { isCredential } from '../../../../core/election/voters/credentials.ts'
 import { pathExists } from '../../../../node/home/home.ts'
@@ -102,8 +103,7 @@ export function convertHolders<T>(
       line: number,
       name,
       credential,
-      ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
-      ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
+      ...present({ id: cells[id], email: cells[email] }),
     }
     holders.push(convert(holder, { heading, cells }))
   }
@@ -186,9 +186,8 @@ export async function loadAllCodes(folder: string): Promise<readonly string[]> {
     ? folder
     : (findSeriesFolder(folder) ?? folder)
   const spares = join(directory, SPARE_CODES_FILE)
-  const paths = [await credentialsIn(directory), ...((await pathExists(spares)) ? [spares] : [])]
-  const lists = await mapAsync(paths, loadCredentials)
-  return lists.flat().map(({ credential }) => credential)
+  const paths = compact([await credentialsIn(directory), (await pathExists(spares)) && spares])
+  return (await flatMapAsync(paths, loadCredentials)).map(({ credential }) => credential)
 }
 
 /** Loads a file of private credentials. */

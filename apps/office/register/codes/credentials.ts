@@ -150,11 +150,10 @@ export async function generateCredentials(
     inReserve &&
     (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted, scaleOf(voters)))
 
-  const totalWeight = sumBigInts(weightsOf(voters))
   return {
     voters: voters.length,
     spares: lines.length - voters.length,
-    totalWeight,
+    totalWeight: sumBigInts(weightsOf(voters)),
     isWeighted,
     roll,
     files,
@@ -330,6 +329,7 @@ export async function writeIssued(
   } = {},
 ): Promise<IssuedFiles> {
   const { credentials } = made
+  const owners = voters.filter(hasOwnCode)
   await makePrivateDirectory(directory)
   const kinds = (['id', 'email'] as const).filter((kind) => headings[kind] !== undefined)
   const personalHeadings = kinds.map((kind) => headings[kind]!)
@@ -357,7 +357,7 @@ export async function writeIssued(
     ? join(directory, '..', `credentials.${format}`)
     : await write(
         'credentials',
-        voters.filter(hasOwnCode),
+        owners,
         // Letters find columns by their headings, so a copied column must not hide one of ours.
         [
           ...fixedHeadings,
@@ -400,25 +400,14 @@ export async function writeIssued(
   }
   if (mapping) await saveMapping(join(directory, MAPPING_FILE), { ...mapping, addressHeadings: address })
   if (listOnly || voters.length > LETTERS_MAX) return files
-  return {
-    ...files,
-    letters: await writeSingleFiles(join(directory, 'voters'), voters.filter(hasOwnCode), credentials),
-  }
-}
 
-/** Writes one file per voter into the directory `letters`, and returns the directory's path. */
-async function writeSingleFiles(
-  letters: string,
-  voters: readonly ListedVoter[],
-  credentials: readonly string[],
-): Promise<string> {
+  const letters = join(directory, 'voters')
   await makePrivateDirectory(letters)
-  const digits = String(voters.length).length
-  for (const [i, { name }] of voters.entries()) {
-    const number = String(i + 1).padStart(digits, '0')
+  for (const [i, { name }] of owners.entries()) {
+    const number = String(i + 1).padStart(String(owners.length).length, '0')
     await writeNewFile(join(letters, `${number}-${fileName(name)}.txt`), `${credentials[i]}\n`, 0o600)
   }
-  return letters
+  return { ...files, letters }
 }
 
 /**
@@ -429,14 +418,13 @@ async function writeSingleFiles(
 function createSealCell(
   uuid: string,
   { voters, headings, isWeighted }: Pick<VoterTable, 'voters' | 'headings' | 'isWeighted'>,
-  { credentials, points }: NewCredentials,
+  codes: NewCredentials,
 ): string {
   const [hasId, hasEmail] = (['id', 'email'] as const).map((kind) => kindOf(headings[kind] ?? '') === kind)
   const lines = voters.map(({ name, id = '', email = '' }, i) =>
-    sealedLine({ name, id: hasId ? id : '', email: hasEmail ? email : '' }, pointAt(points, i)),
+    sealedLine({ name, id: hasId ? id : '', email: hasEmail ? email : '' }, pointAt(codes.points, i)),
   )
-  const roll = rollDigest(entriesOf(voters, { credentials, points }))
-  return sealCell({ uuid, isWeighted, roll, lines }, credentials)
+  return sealCell({ uuid, isWeighted, roll: rollDigest(entriesOf(voters, codes)), lines }, codes.credentials)
 }
 
 /** Orders entries as a roll does. */

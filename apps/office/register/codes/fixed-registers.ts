@@ -29,15 +29,6 @@ import type { SigningKey } from '../../network/session.ts'
 import type { RegisterEntry } from './register.ts'
 
 /**
- * Whether a register's fingerprint can still be saved. It can be saved until the election opens, even if a
- * voter has already been struck off. If the first strike-off were the deadline, one registrar could strike
- * off a voter early and so prevent all the other registrars from saving their fingerprints.
- */
-export function mayFixRegister(election: WithStatus): boolean {
-  return isUpcoming(election)
-}
-
-/**
  * Whether the file `KEY.registers` can be written in the folder of a registrar's key. Keys are often on
  * read-only media. A folder without write permission counts as read-only even for root.
  */
@@ -93,7 +84,8 @@ export async function fixRegisters(
   }
 
   const file = `${key}.registers`
-  const isLate = !mayFixRegister(record)
+  // If the first strike were the deadline, one registrar could strike early, and so keep the others from saving.
+  const isLate = !isUpcoming(record)
   if (!isLate && (await canNote(key))) await changeFile(file, withAdded)
   else if ((await withAdded()) !== undefined) warn(reporter, say.registerNotNoted({ isLate, file }))
 }

@@ -6,7 +6,7 @@
 import type { Dirent } from 'node:fs'
 import { open, readdir, rm } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { mapAsync } from '../../../../core/base/lists.ts'
+import { mapAsync, sortBy } from '../../../../core/base/lists.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import { pathExists } from '../../../../node/home/home.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -101,22 +101,20 @@ export async function findPrivateFiles(
 ): Promise<{ readonly lists: readonly string[]; readonly single: readonly string[] }> {
   const entries = await readEntries(directory)
 
+  const names = [...CREDENTIALS, ...MATCHES_FILES, ...(keepRegister ? [] : REGISTER_FILES)]
   const lists: string[] = []
   for (const entry of entries) {
     const path = join(directory, entry.name)
     if (!entry.isFile()) continue
-    const isList = [...CREDENTIALS, ...MATCHES_FILES, ...(keepRegister ? [] : REGISTER_FILES)].includes(
-      entry.name,
-    )
-    if (isList || (entry.name.endsWith('.html') && (await isLetters(path)))) lists.push(path)
+    if (names.includes(entry.name) || (entry.name.endsWith('.html') && (await isLetters(path))))
+      lists.push(path)
   }
 
   const voters = join(directory, 'voters')
   const hasVoters = entries.some((entry) => entry.name === 'voters' && entry.isDirectory())
   const single = hasVoters ? await readdir(voters, { withFileTypes: true }) : []
-  const isLast = (path: string): number => Number(CREDENTIALS.includes(basename(path)))
   return {
-    lists: lists.sort((a, b) => isLast(a) - isLast(b)),
+    lists: sortBy(lists, (path) => Number(CREDENTIALS.includes(basename(path)))),
     single: single
       .filter((entry) => entry.isFile() && /^\d+-.*\.txt$/.test(entry.name))
       .map((entry) => join(voters, entry.name)),
@@ -140,4 +138,4 @@ async function isLetters(path: string): Promise<boolean> {
 export const LETTERS_MARK = '<body class="letters">'
 
 /** Maximum size of the HTML head, including its style sheet and the longest possible election name. */
-export const LETTERS_HEAD_BYTES = 16_384
+const LETTERS_HEAD_BYTES = 16_384

@@ -14,7 +14,6 @@ import { ignoreError } from '../../../../core/base/unknown.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { canElectionBeCopied } from '../../../../core/ledger/changes/copy.ts'
 import { hasEnded, statusOf } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { pathExists } from '../../../../node/home/home.ts'
 import type { Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -34,7 +33,7 @@ import {
   RETURN_SECRET_FILE,
   registerIn,
 } from './credentials-file.ts'
-import { codeDirectories, deletePrivate, findPrivateFiles, registersIn } from './forget.ts'
+import { codeDirectories, deletePrivate, findExisting, findPrivateFiles, registersIn } from './forget.ts'
 import { MOTIONS_FILE } from './motion-rolls.ts'
 import { readRegisterFile, readSpareCodes } from './register.ts'
 import { isAcceptedBy, readRoll } from './roll.ts'
@@ -86,7 +85,9 @@ export async function requireRegisterUnneeded(
   const records = [...allRecords(group)]
   for (const election of group.members.flatMap(versionsOf))
     records.push(...recordsRead(await client.exchanges(election)))
-  if (await hasAcceptedRoll(directory, records)) return
+  for (const folder of await codeDirectories(directory))
+    for (const roll of await mapAsync(await findExisting(folder, ['roll.json']), readRoll))
+      if (records.some((record) => isAcceptedBy(record, roll))) return
   throw new OfficeError(
     'register-needed',
     `nothing was deleted, because ${id} has accepted no roll in ${directory}. Name the election of this ` +
@@ -99,11 +100,10 @@ async function requireNoCorrection(
   group: GroupModel,
   withoutCorrection: boolean,
 ): Promise<void> {
-  const records = currentRecords(group)
   // A meeting words a motion again without its register. No electorate of a declared poll can vote again.
   if (group.roster || (group.addsUp && group.members.some(({ status }) => status === 'declared'))) return
 
-  for (const record of records) {
+  for (const record of currentRecords(group)) {
     const refuse = (advice: string, remedy?: Remedy) =>
       new OfficeError(
         'register-needed',
@@ -119,16 +119,6 @@ async function requireNoCorrection(
       throw refuse(`. Wait until its copy ${copy} is declared`)
     if (!withoutCorrection) throw refuse('', 'without-correction')
   }
-}
-
-async function hasAcceptedRoll(directory: string, records: readonly ElectionRecord[]): Promise<boolean> {
-  for (const folder of await codeDirectories(directory)) {
-    const file = join(folder, 'roll.json')
-    if (!(await pathExists(file))) continue
-    const roll = await readRoll(file)
-    if (records.some((record) => isAcceptedBy(record, roll))) return true
-  }
-  return false
 }
 
 const CODE_FORM = /\b\w{5}-\w{6}-\w{5}-\w{6}\b/g

@@ -117,8 +117,7 @@ export async function loadReturnSecrets(directory: string): Promise<readonly Ret
     if (!(await pathExists(file))) continue
     const { data } = FILE.safeParse(jsonOf(await readText(file, RETURN_SECRET_BYTES_MAX)))
     if (data === undefined) throw new Refusal('credentials-invalid', say.register.damaged({ file }))
-    const { election, secret } = data
-    secrets.push({ election, stored: secret, file, roll: join(folder, 'roll.json') })
+    secrets.push({ election: data.election, stored: data.secret, file, roll: join(folder, 'roll.json') })
   }
   return secrets
 }

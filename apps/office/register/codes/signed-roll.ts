@@ -4,6 +4,7 @@
  */
 
 import { toHex } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
 import { countDistinct, indexesWhere } from '../../../../core/base/lists.ts'
 import { rollEntries } from '../../../../core/election/voters/roll.ts'
 import { hasMakerSignedRegister } from '../../../../core/ledger/changes/spares.ts'
@@ -61,10 +62,9 @@ export function requireSpares(roll: RollFile, record: ElectionRecord, reporter: 
 /** Returns the places of the accepted roll's spares: the unused ones, and those that are given out. */
 function acceptedSpares(roll: RollFile, record: ElectionRecord): readonly number[] {
   const unused = new Set(record.changes?.unusedSpares)
-  const issued = new Set(
-    madeChanges(record).flatMap(({ request: { change } }) =>
-      'spare' in change ? [toHex(change.spare)] : [],
-    ),
+  const issued = setOf(
+    madeChanges(record),
+    ({ request: { change } }) => 'spare' in change && toHex(change.spare),
   )
   return indexesWhere(
     rollEntries(roll),

@@ -128,9 +128,10 @@ export async function loadVoterRegister<P extends PaperRegister>(
   const everybody = withAdded(joint.people, [...added, ...latecomers])
   const { find, mapCodes, mapLogIns } = indexPeople(everybody)
   const elections: ElectionCodes[] = []
-  for (const { read, register } of registers.papers) {
+  for (const paper of registers.papers) {
+    const { read, register } = paper
     const paperFile = register === registers.all ? joint : await readRegisterFile('', register)
-    const people = withAdded(paperFile.people, await loadAddedVoters(registers, { read, register }))
+    const people = withAdded(paperFile.people, await loadAddedVoters(registers, paper))
     const hasOwnLetters = paperFile.spares.some(({ secret }) => secret !== joint.spares[0]?.secret)
     // New letters repeat the spent numbers, so the changes before the copy would look half made.
     const spares = paperFile.spares.filter(
@@ -141,7 +142,7 @@ export async function loadVoterRegister<P extends PaperRegister>(
       hasOwnLetters,
       spares: new Map(spares.map(({ number, credentialOf }) => [number, credentialOf()])),
       // The register of letters has a seal, and says itself who was renamed.
-      ...(isLogInCopy({ read, register }) && !paperFile.hasSeal ? mapLogIns : mapCodes)(people),
+      ...(isLogInCopy(paper) && !paperFile.hasSeal ? mapLogIns : mapCodes)(people),
     })
   }
 

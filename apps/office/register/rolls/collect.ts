@@ -9,7 +9,6 @@
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { shell } from '../../../../core/base/shell.ts'
-import type { RollEntry } from '../../../../core/election/types.ts'
 import type { Enrolment } from '../../../../core/election/voters/enrolment.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -71,23 +70,24 @@ export async function collectRoll(
   const { voters, lines, isWeighted } = list
 
   const { accepted, faults, named, matches } = judgeEntries(options, list, await loadEntries(files), reporter)
-  const silent = voters.flatMap((voter, i) =>
-    choice !== undefined || named.has(voter)
-      ? []
-      : [
-          `${options.voters}: line ${lines[i]}: "${voter.name}" has handed in nothing; ` +
-            'wait for the entry, or leave such voters out with --missing omit, ' +
-            'or give them credentials with --missing issue',
-        ],
-  )
-  if (faults.length + silent.length > 0) return { faults: [...faults, ...silent] }
+  for (const [i, voter] of voters.entries())
+    if (choice === undefined && !named.has(voter))
+      faults.push(
+        `${options.voters}: line ${lines[i]}: "${voter.name}" has handed in nothing; ` +
+          'wait for the entry, or leave such voters out with --missing omit, ' +
+          'or give them credentials with --missing issue',
+      )
+  if (faults.length > 0) return { faults }
 
-  const missing = without(voters, accepted)
-  const enrolled = voters.flatMap((voter): readonly RollEntry[] => {
-    const entry = accepted.get(voter)
-    return entry ? [{ credential: entry.enrolment.credential, weight: voter.weight }] : []
-  })
-  const issuedTo = choice === 'issue' ? missing : []
+  const enrolled = [...accepted].map(
+    ([
+      { weight },
+      {
+        enrolment: { credential },
+      },
+    ]) => ({ credential, weight }),
+  )
+  const issuedTo = choice === 'issue' ? without(voters, accepted) : []
   const made = await issueWithProgress(uuid, issuedTo, reporter)
   const entries = [...enrolled, ...entriesOf(issuedTo, made)]
   if (entries.length === 0)
@@ -138,7 +138,7 @@ interface Accepted {
  */
 interface Judgement {
   readonly accepted: ReadonlyMap<ListedVoter, Accepted>
-  readonly faults: readonly string[]
+  readonly faults: string[]
   readonly named: ReadonlySet<ListedVoter>
   readonly matches: readonly EnrolmentMatch[]
 }

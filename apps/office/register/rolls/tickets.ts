@@ -16,7 +16,7 @@ import * as z from 'zod'
 import { votesText } from '../../../../client/format/votes.ts'
 import { jsonOf } from '../../../../core/base/bytes.ts'
 import { countDistinct } from '../../../../core/base/lists.ts'
-import { listText } from '../../../../core/base/text.ts'
+import { jsonFileText, listText } from '../../../../core/base/text.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/exchange/exchange.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import type { RollEntry } from '../../../../core/election/types.ts'
@@ -85,7 +85,9 @@ export async function generateTickets(
   reporter: Reporter,
 ): Promise<{ readonly election: string; readonly exchanges: readonly ExchangeLetters[] }> {
   const { out } = options
-  const shown = await readElection(file)
+  const shown = FILE.safeParse(jsonOf(await readText(file, DRAFT_BYTES_MAX))).data
+  if (shown === undefined)
+    throw new OfficeError('election-invalid', `${file} names no exchanges`).withRemedy('save-election-json')
   const { election, exchanges } = shown
   const table = tableOf(rescaleList(list, shown.weightScale))
 
@@ -175,13 +177,7 @@ function drawExchange(exchanges: readonly Listed[], weight: bigint): Listed {
 function draftText({ name, election, timeZone, organiser }: z.infer<typeof FILE>, exchange: Listed): string {
   const { uuid, opensAt, closesAt } = exchange
   const questions = [exchangeQuestion({ ...exchange, election })]
-  return `${JSON.stringify({ uuid, name, questions, opensAt, closesAt, timeZone, organiser }, undefined, 2)}\n`
-}
-
-async function readElection(path: string): Promise<z.infer<typeof FILE>> {
-  const read = FILE.safeParse(jsonOf(await readText(path, DRAFT_BYTES_MAX)))
-  if (read.success) return read.data
-  throw new OfficeError('election-invalid', `${path} names no exchanges`).withRemedy('save-election-json')
+  return jsonFileText({ uuid, name, questions, opensAt, closesAt, timeZone, organiser })
 }
 
 /**

@@ -2,7 +2,15 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { setOf } from '../../../../../core/base/collections.ts'
-import { collect, includesAll, intersect, unique, without } from '../../../../../core/base/lists.ts'
+import {
+  collect,
+  includesAll,
+  includesAny,
+  indexesWhere,
+  intersect,
+  unique,
+  without,
+} from '../../../../../core/base/lists.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { type Html, html, listed, userText } from '../../../../office/base/format/html.ts'
 import { type RoleColumns, takeEndRows } from '../../../../office/importing/tables/mapping.ts'
@@ -233,17 +241,13 @@ export function takeColumns(
 
   const roles = assignRoles(meanings, layout.roles)
   if (roles.name === undefined) return { errors: { columns: t.noName } }
-  const clash = findClash(texts, meanings, listMeanings(layout))
-  if (clash !== undefined)
-    return {
-      errors: { ...errors, columns: clash.say(columnsText(clash.columns, layout.headings.map(shortenCell))) },
-    }
+  const clash = describeClash(texts, meanings, layout)
+  if (clash !== undefined) return { errors: { ...errors, columns: clash } }
   if (errors !== undefined && isSameHeading) return { errors }
 
-  const known = new Set(layout.mapping.skippedRows)
   return {
     options: withRoles(options, { ...roles, weight }),
-    isSeen: isSameHeading && includesAll(known, typed),
+    isSeen: isSameHeading && includesAll(layout.mapping.skippedRows ?? [], typed),
   }
 }
 
@@ -272,7 +276,7 @@ const MEANINGS: readonly Meaning[] = [
 ]
 
 /** Returns the options of the drop-down list above a column. */
-export function meaningOptions({ columns: t }: Texts): readonly { value: string; text: string }[] {
+function meaningOptions({ columns: t }: Texts): readonly { value: string; text: string }[] {
   const options = MEANINGS.map(({ value, label }) => {
     const part = t.meanings[label]
     return { value, text: value === label ? part : t.mailing({ part }) }
@@ -303,7 +307,7 @@ export function assignRoles(
 ): RoleColumns<VoterRole> {
   const roles: Partial<Record<VoterRole, readonly number[]>> = {}
   for (const { value, role } of MEANINGS) {
-    const chosen = [...meanings.keys()].filter((column) => meanings[column]!.includes(value))
+    const chosen = indexesWhere(meanings, (values) => values.includes(value))
     const earlier = intersect(before[role] ?? [], chosen)
     if (chosen.length > 0)
       roles[role] = unique([...(roles[role] ?? []), ...(earlier.length === chosen.length ? earlier : chosen)])
@@ -323,29 +327,27 @@ const REPEATABLE: readonly Label[] = [
   'extra',
 ]
 
-interface Clash {
-  readonly columns: readonly number[]
-  readonly say: (columns: string) => string
-}
-
-/** Finds columns whose meanings exclude each other. Columns that were joined `before` may stay so. */
-export function findClash(
+/** Names the columns whose meanings exclude each other. Columns that the layout has joined may stay so. */
+function describeClash(
   texts: Texts,
   meanings: readonly (readonly string[])[],
-  before: readonly (readonly string[])[],
-): Clash | undefined {
+  layout: VoterListLayout,
+): string | undefined {
   const t = texts.columns
-  const findColumns = (...values: readonly string[]): readonly number[] =>
-    [...meanings.keys()].filter((column) => values.some((value) => meanings[column]!.includes(value)))
+  const before = listMeanings(layout)
+  const findColumns = (...values: string[]): number[] =>
+    indexesWhere(meanings, (own) => includesAny(values, own))
+  const describe = (columns: readonly number[]): string =>
+    columnsText(columns, layout.headings.map(shortenCell))
 
   for (const { value } of MEANINGS.filter(({ label }) => !REPEATABLE.includes(label))) {
     const chosen = findColumns(value)
     if (chosen.length < 2 || chosen.every((column) => before[column]!.includes(value))) continue
     const meaning = meaningOptions(texts).find((option) => option.value === value)!.text
-    return { columns: chosen, say: (columns) => t.onlyOne({ meaning, columns }) }
+    return t.onlyOne({ meaning, columns: describe(chosen) })
   }
 
   const named = findColumns('name', 'given', 'middle', 'family')
   if (findColumns('name').length === 0 || named.length === 1) return undefined
-  return { columns: named, say: (columns) => t.wholeOrParts({ meaning: t.meanings.name, columns }) }
+  return t.wholeOrParts({ meaning: t.meanings.name, columns: describe(named) })
 }

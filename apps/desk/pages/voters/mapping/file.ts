@@ -1,9 +1,10 @@
 /** The questions on how a file becomes cells: its sheet, spelling, separator and hidden rows. */
 
-import { compact, countWhere } from '../../../../../core/base/lists.ts'
+import { compact } from '../../../../../core/base/lists.ts'
 import { present } from '../../../../../core/base/present.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { listed, userText } from '../../../../office/base/format/html.ts'
+import { isMost } from '../../../../office/base/lists.ts'
 import { SEPARATORS } from '../../../../office/importing/tables/delimited.ts'
 import { takeEndRows } from '../../../../office/importing/tables/mapping.ts'
 import type { VoterOptions } from '../../../../office/importing/voters/voter-list.ts'
@@ -63,9 +64,9 @@ function mayHaveOtherSeparator({ list, layout }: ListView): boolean {
   if (layout === undefined) return !list.ok && list.error.code === 'csv-malformed'
 
   const lines = takeEndRows(layout.rows).map(({ cells }) => cells.join(''))
-  const isFrequent = (sign: string): boolean =>
-    2 * countWhere(lines, (line) => line.includes(sign)) > lines.length
-  return layout.sheet.name === undefined && SEPARATORS.some(isFrequent)
+  return (
+    layout.sheet.name === undefined && SEPARATORS.some((sign) => isMost(lines, (line) => line.includes(sign)))
+  )
 }
 
 /** Adds the submitted answers to the earlier ones. Drops all that was said about columns and lines. */

@@ -180,8 +180,14 @@ export async function showMapping(
   errors: FieldErrors = {},
   form?: SubmittedForm,
 ): Promise<DeskScreen> {
-  const { request, view, step } = current
-  const { texts } = request
+  const {
+    request: { texts },
+    election,
+    offered,
+    kind,
+    view,
+    step,
+  } = current
   const { list, layout } = view
   const t = texts.columns
   const frame = (title: string, ...body: PageContent[]): DeskScreen => ({
@@ -194,7 +200,6 @@ export async function showMapping(
   const refusal = !list.ok && drawListRejection(texts, list.error, layout)
 
   if (layout === undefined || step === 'columns') {
-    const { election, offered } = current
     const questions = listFileQuestions(
       texts,
       view,
@@ -207,7 +212,7 @@ export async function showMapping(
       const named = [...(offered.options.keepRows ?? []), ...(lineErrorOf(view)?.lines ?? [])]
       const story = paragraph([
         t.story({ count: layout.headings.length }),
-        current.kind === 'voters' ? ` ${t.votesLater}` : '',
+        kind === 'voters' ? ` ${t.votesLater}` : '',
       ])
       return frame(
         t.title,
@@ -236,7 +241,7 @@ export async function showMapping(
   const lines = linesToSkip(view)
   const skip = lines.length === 1 ? t.skipLine({ line: lines[0]! }) : t.skipLines({ count: lines.length })
   const maySkip = lines.length > 0 && lines.length < layout.rows.length
-  const mayBeTwo = current.kind === 'voters' && findNamesakeColumn(view) !== undefined
+  const mayBeTwo = kind === 'voters' && findNamesakeColumn(view) !== undefined
   return frame(
     t.refused,
     refusal,
@@ -268,11 +273,17 @@ export async function submitMapping(
 type Answer = OfferedList | { readonly errors: FieldErrors } | undefined
 
 async function applyAnswer(current: ListImport, form: SubmittedForm): Promise<Answer> {
-  const { request, election, kind, offered, view, step } = current
-  const { texts } = request
+  const {
+    request: { texts, folder },
+    election,
+    kind,
+    offered,
+    view,
+    step,
+  } = current
   const { file, options } = offered
   const { layout } = view
-  const does = form.does
+  const { does } = form
   const unanswered = { errors: { '': texts.columns.choose } }
   const preview = (answers: OfferedList['options']): Answer => ({ file, options: answers, step: 'preview' })
   const amend = (answers: OfferedList['options']): Answer => ({
@@ -281,7 +292,7 @@ async function applyAnswer(current: ListImport, form: SubmittedForm): Promise<An
   })
 
   if (does === 'read') {
-    const next = await proposeColumns(request.folder, election, kind, {
+    const next = await proposeColumns(folder, election, kind, {
       file,
       options: takeFileOptions(form, options),
     })

@@ -1,5 +1,6 @@
 /** The questions whether voters have different numbers of votes, and how these numbers are written. */
 
+import { indexesWhere } from '../../../../../core/base/lists.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { userText } from '../../../../office/base/format/html.ts'
 import { columnLetter } from '../../../../office/importing/tables/table.ts'
@@ -79,7 +80,7 @@ export function takeVotes(
   if (form.text('weighted') === 'no') return { weight: [] }
   if (form.text('weighted') !== 'yes') return { errors: { weighted: t.choose } }
 
-  const weight = [...headings.keys()].filter((column) => `${column}` === form.text('weight'))
+  const weight = indexesWhere(headings, (_, column) => `${column}` === form.text('weight'))
   return weight.length > 0 ? { weight } : { errors: { weight: t.votes.noColumn } }
 }
 

@@ -6,7 +6,7 @@
 import { createHmac } from 'node:crypto'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
-import { toHex } from '../../../../../core/base/bytes.ts'
+import { jsonOf, toHex } from '../../../../../core/base/bytes.ts'
 import { indexBy } from '../../../../../core/base/collections.ts'
 import { countWhere } from '../../../../../core/base/lists.ts'
 import { unicodeJson } from '../../../../../core/base/unicode.ts'
@@ -72,15 +72,12 @@ export function lookalikesIn(
 const NOTES = z.array(z.strictObject({ name: z.string(), id: z.string() }))
 
 async function loadNotes(directory: string): Promise<readonly ListedPerson[]> {
-  const path = join(directory, ADDED_FILE)
-  if (!(await pathExists(path))) return []
+  const file = join(directory, ADDED_FILE)
+  if (!(await pathExists(file))) return []
 
-  const text = await readText(path, VOTERS_BYTES_MAX)
-  try {
-    return NOTES.parse(JSON.parse(text))
-  } catch (error) {
-    throw new Refusal('register-invalid', say.register.damagedNotes({ file: path })).causedBy(error)
-  }
+  const { data, error } = NOTES.safeParse(jsonOf(await readText(file, VOTERS_BYTES_MAX)))
+  if (data) return data
+  throw new Refusal('register-invalid', say.register.damagedNotes({ file })).causedBy(error)
 }
 
 /** Returns the people whom this registrar has typed, by their tags in hexadecimal. */

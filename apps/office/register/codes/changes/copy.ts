@@ -12,7 +12,7 @@ import type { Client } from '../../../../../client/connection/client.ts'
 import { type Member, memberFor } from '../../../../../client/group/member.ts'
 import { readOriginals } from '../../../../../client/queries/group.ts'
 import { equalBytes, toHex } from '../../../../../core/base/bytes.ts'
-import { hasFields } from '../../../../../core/base/collections.ts'
+import { hasFields, setOf } from '../../../../../core/base/collections.ts'
 import { countWhere, flatMapAsync, unique } from '../../../../../core/base/lists.ts'
 import { present } from '../../../../../core/base/present.ts'
 import { companionOf, type WithCompanion } from '../../../../../core/ledger/record/companion.ts'
@@ -105,7 +105,7 @@ async function fetchOriginalVoters(client: Client, former: VoterRegister): Promi
   const { record, firsts } = former.elections[0]!
   const weightScale = former.spares.length > 0 ? former.weightScale : requiredScale(record)
   const additions = new Map<RegisterEntry, OriginalVoter['added']>(former.added.map((one) => [one, one]))
-  const changed = new Set(former.changes.map(({ person }) => person && former.find(person)))
+  const changed = setOf(former.changes, ({ person }) => person && former.find(person))
 
   const voters: OriginalVoter[] = []
   for (const person of former.people) {
@@ -196,7 +196,10 @@ export function correctList(
   const { isClosed } = former
   const { pairs, renamed, newcomers, unanswered, missing } = matchVoters(list, former.voters, former.answers)
   const lost = missing.filter(({ isRemoved, added }) => !isRemoved && !added)
-  if (unanswered.length > 0 && (isClosed ? lost : missing).length > 0) throw unclearError(unanswered, missing)
+  if (unanswered.length > 0 && (isClosed ? lost : missing).length > 0) {
+    const labels = { names: unanswered.map(labelOf), former: missing.map(labelOf) }
+    throw new Refusal('voter-unclear', say.register.unclear(labels), 'identify-names')
+  }
 
   // Name every person, because the maker of the codes could hide one in a part that is not shown.
   const warnOf = (text: typeof say.spares.leftOut, labels: readonly string[]): void => {
@@ -231,11 +234,6 @@ export function correctList(
   for (const [i, share] of Map.groupBy(removed, (_, k) => k % voters.length))
     if (voters[i]) voters[i] = { ...voters[i], history: { ...voters[i].history, removed: share } }
   return voters
-}
-
-function unclearError(unanswered: readonly ListedPerson[], missing: readonly ListedPerson[]): Refusal {
-  const [names, former] = [unanswered.map(labelOf), missing.map(labelOf)]
-  return new Refusal('voter-unclear', say.register.unclear({ names, former }), 'identify-names')
 }
 
 function marksOf({ name, id, email }: ListedPerson): ListedPerson {

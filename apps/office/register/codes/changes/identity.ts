@@ -10,9 +10,10 @@
  */
 
 import { setOf } from '../../../../../core/base/collections.ts'
-import { compact, unique, without } from '../../../../../core/base/lists.ts'
+import { collect, compact, unique, without } from '../../../../../core/base/lists.ts'
 import { say } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
+import { findRepeat } from '../../../base/lists.ts'
 import { type ListedPerson, PersonDirectory, personKey } from '../../../importing/voters/directory.ts'
 import { nameKey } from '../../../importing/voters/names.ts'
 import { finderOf, labelOf } from '../compare.ts'
@@ -117,8 +118,7 @@ function resolveAnswers<V extends ListedPerson, P extends FormerVoter>(
     answered.set(voter, person)
   }
 
-  const chosen = compact([...answered.values()])
-  const twice = chosen.find((person, i) => chosen.indexOf(person) < i)
+  const twice = findRepeat(compact([...answered.values()]))
   if (twice) throw new Refusal('usage', say.register.sameFormer({ name: labelOf(twice) }))
   return answered
 }
@@ -151,10 +151,10 @@ function matchMarks<V extends ListedPerson, P extends FormerVoter>(
 
   const [openNames, openPeople] = [new Set(names), new Set(people)]
   return people.flatMap((person) => {
-    const hits = compact(marks.map((mark) => inFormer(mark, person) && inList(mark, person)))
+    const hits = collect(marks, (mark) => inFormer(mark, person) && inList(mark, person))
     const [voter, rival] = unique(hits)
     if (voter === undefined || rival !== undefined || !openNames.has(voter)) return []
-    const others = compact(marks.map((mark) => inFormer(mark, voter)))
+    const others = collect(marks, (mark) => inFormer(mark, voter))
     if (others.some((other) => other !== person && openPeople.has(other))) return []
 
     const differs = (mark: Mark): boolean =>

@@ -73,9 +73,8 @@ async function fetchLaterRevocations(
   const group = await fetchPapersAround(client, ended)
   if (group === undefined) return []
 
-  const endedMember = findMember(group, ended)
   const revocations: Revocation[] = []
-  for (const record of allRecords({ members: without(group.members, [endedMember]) })) {
+  for (const record of allRecords({ members: without(group.members, [findMember(group, ended)]) })) {
     const later = revocationsSince(record, ended.course?.cancelledAt ?? draftedAt(ended))
     if (later.length === 0) continue
 

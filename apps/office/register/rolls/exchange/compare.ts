@@ -10,6 +10,7 @@ import type { Client } from '../../../../../client/connection/client.ts'
 import type { Member } from '../../../../../client/group/member.ts'
 import { equalBytes, toHex } from '../../../../../core/base/bytes.ts'
 import { setOf } from '../../../../../core/base/collections.ts'
+import { countWhere } from '../../../../../core/base/lists.ts'
 import { durationText } from '../../../../../core/base/text.ts'
 import { exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/exchange/exchange.ts'
 import { type HashedRoll, rollEntries } from '../../../../../core/election/voters/roll.ts'
@@ -181,12 +182,13 @@ export function requireOwnTickets(record: ElectionRecord, roll: OtherRoll): void
   const stated = exchangeIn(questions)
   if (stated === undefined) return
   // If a ticket were in the wrong group, the ledger could not strike it off when its owner votes on paper.
-  const strays = rollEntries(roll).filter(
+  const count = countWhere(
+    rollEntries(roll),
     ({ credential }) => groupOf(credential, stated.groups) !== stated.group,
   )
-  if (strays.length > 0)
+  if (count > 0)
     throw new Refusal(
       'roll-differs',
-      say.exchanges.strays({ file: roll.file, exchange: uuid, count: strays.length, voters: roll.voters }),
+      say.exchanges.strays({ file: roll.file, exchange: uuid, count, voters: roll.voters }),
     )
 }

@@ -72,9 +72,13 @@ export async function exchangedRoll(
   const held: HeldExchange[] = []
   const claims: Claim[] = []
 
-  for (const message of uncountedMessages(exchanges, options.listed)) warn(reporter, message)
+  const { listed } = options
+  for (const weight of weightsWithoutExchange(exchanges, listed ?? []))
+    warn(reporter, (t) => t.weightWithoutExchange(describeWeight(weight, listed, t)))
+  for (const { weight, ...counts } of groupsWithoutExchange(exchanges))
+    warn(reporter, (t) => t.groupsWithoutExchange({ ...describeWeight(weight, listed, t), ...counts }))
   const wanted = chooseHeld(uuid, exchanges, options)
-  for (const message of abandonedMessages(exchanges, options.listed))
+  for (const message of abandonedMessages(exchanges, listed))
     warn(reporter, (t) => t.cannotVote({ abandoned: message(t) }))
 
   for (const [i, exchange] of wanted.entries()) {
@@ -87,7 +91,7 @@ export async function exchangedRoll(
       options,
       reporter,
     )
-    const { credentials: exchanged } = audit.report
+    const exchanged = audit.report.credentials
     if (problem !== undefined) throw auditFailure(`exchange ${draft.uuid}: ${problem}`)
     if (exchanged === undefined) throw auditFailure(`exchange ${draft.uuid} has no result`)
 
@@ -198,7 +202,7 @@ function chooseHeld(
 export type ListedPeople = readonly { readonly weight: bigint }[]
 
 /** Describes each group whose exchange and reserve were both abandoned. */
-export function abandonedMessages(
+function abandonedMessages(
   exchanges: readonly CertifiedExchange[],
   listed?: ListedPeople,
 ): readonly TranslatableMessage[] {
@@ -217,39 +221,21 @@ export function abandonedMessages(
         reason: storedCauseText(cause, { causes: CAUSES[t.tag], name: String }),
         hasReserve: reserve !== undefined,
         reserve: reserve?.draft.uuid ?? '',
-        weight: String(first.weight),
+        ...describeWeight(first.weight, listed, t),
         group: first.group + 1,
         groups: first.groups,
         hasRoll: tickets.length > 0,
         tickets: Math.max(0, ...tickets),
-        listed: peopleOf(first.weight, listed, t),
       })
   })
 }
 
-/** Describes the voters whose weight or group has no valid exchange. */
-export function uncountedMessages(
-  exchanges: readonly CertifiedExchange[],
-  listed?: ListedPeople,
-): readonly TranslatableMessage[] {
-  const values = (weight: bigint, t: Parameters<TranslatableMessage>[0]) => ({
-    weight: String(weight),
-    listed: peopleOf(weight, listed, t),
-  })
-  return [
-    ...weightsWithoutExchange(exchanges, listed ?? []).map(
-      (weight): TranslatableMessage =>
-        (t) =>
-          t.weightWithoutExchange(values(weight, t)),
-    ),
-    ...groupsWithoutExchange(exchanges).map(
-      ({ weight, groups, missing }): TranslatableMessage =>
-        (t) =>
-          t.groupsWithoutExchange({ ...values(weight, t), groups, missing }),
-    ),
-  ]
-}
-
-function peopleOf(weight: bigint, listed: ListedPeople | undefined, t: Texts): string {
-  return listed ? t.listed({ people: countWhere(listed, (person) => person.weight === weight) }) : ''
+/** Returns a weight, and how many people on the list have it, as the values of a message. */
+function describeWeight(
+  weight: bigint,
+  list: ListedPeople | undefined,
+  t: Texts,
+): Record<'weight' | 'listed', string> {
+  const listed = list ? t.listed({ people: countWhere(list, (person) => person.weight === weight) }) : ''
+  return { weight: String(weight), listed }
 }

@@ -28,7 +28,6 @@ import {
   isReserveOf,
 } from '../../../../../core/election/exchange/exchange.ts'
 import type { RollEntry } from '../../../../../core/election/types.ts'
-import { compareCredentials } from '../../../../../core/election/voters/credential-order.ts'
 import { hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { pathExists } from '../../../../../node/home/home.ts'
@@ -49,6 +48,7 @@ import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
 import { fetchExchanges } from '../../../network/queries/records.ts'
 import type { SigningKey } from '../../../network/session.ts'
 import { comparePeople, finderOf, labelOf, quotedNames } from '../../codes/compare.ts'
+import { byCredential } from '../../codes/credentials.ts'
 import { canNote } from '../../codes/fixed-registers.ts'
 import type { RegisterEntry } from '../../codes/register.ts'
 import { rollHash } from './credentials.ts'
@@ -96,8 +96,9 @@ export function hashesOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[]
 
 /** Returns the roll that has exactly the tickets of a register. */
 export function rollOfRegister(register: Register): { entries: readonly RollEntry[]; hash: Uint8Array } {
-  const tickets = register.map((person) => person.credentialOf()).sort(compareCredentials)
-  const entries = tickets.map((credential) => ({ credential, weight: 1n }))
+  const entries = register
+    .map((person) => ({ credential: person.credentialOf(), weight: 1n }))
+    .sort(byCredential)
   return { entries, hash: rollHash({ entries, isWeighted: false }) }
 }
 

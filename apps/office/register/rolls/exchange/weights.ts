@@ -1,7 +1,7 @@
 /** Finds the weights and groups of voters for which an election has no exchange. */
 
 import { votesText } from '../../../../../client/format/votes.ts'
-import { countWhere } from '../../../../../core/base/lists.ts'
+import { countWhere, unique, without } from '../../../../../core/base/lists.ts'
 import type { ExchangeTerms } from '../../../../../core/election/exchange/exchange.ts'
 import { rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
@@ -16,9 +16,7 @@ export function weightsWithoutExchange(
   voters: readonly { readonly weight: bigint }[],
 ): readonly bigint[] {
   if (exchanges.length === 0) return []
-  return [...new Set(weightsOf(voters)).difference(new Set(weightsOf(exchanges)))].sort((a, b) =>
-    a < b ? -1 : 1,
-  )
+  return without(unique(weightsOf(voters)), weightsOf(exchanges)).sort((a, b) => (a < b ? -1 : 1))
 }
 
 /** Names the numbers of votes that have no exchange, for a list in any scale. `scale` is the election's. */

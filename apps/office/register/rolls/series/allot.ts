@@ -5,7 +5,7 @@
  */
 
 import { setOf } from '../../../../../core/base/collections.ts'
-import { collect, compact, sortBy, sortNumbers, unique } from '../../../../../core/base/lists.ts'
+import { collect, compact, sortBy, sortNumbers, unique, without } from '../../../../../core/base/lists.ts'
 import { CHOOSERS, choicesIn } from '../../../../../core/election/rules/choice.ts'
 import type { PaperAudience, PaperSeries } from '../../../../../core/election/rules/provisions.ts'
 import { say, someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
@@ -39,10 +39,9 @@ export function limitedPaperName(series: PaperSeries, paper: number): string | u
 
 /** Returns the headings of the columns that decide who gets which paper. */
 export function audienceColumns(series: PaperSeries | undefined): readonly string[] {
-  return (
-    series?.audiences
-      ?.flatMap((audience) => audience?.column ?? [])
-      .filter((column) => column !== CHOOSERS.column) ?? []
+  return without(
+    collect(series?.audiences ?? [], (audience) => audience?.column),
+    [CHOOSERS.column],
   )
 }
 
@@ -79,8 +78,8 @@ export function allot(series: PaperSeries, { voters, otherColumns, paperColumns 
   // If the mapping has one column that the draft does not name, it stands for the draft's remaining one.
   const named = setOf(limited, ({ column }) => nameKey(column))
   const mapped = paperColumns.map(nameKey)
-  const open = [...named].filter((key) => !mapped.includes(key))
-  const spare = mapped.filter((key) => !named.has(key))
+  const open = without([...named], mapped)
+  const spare = without(mapped, named)
   const keyOf = (key: string): string =>
     open.length === 1 && spare.length === 1 && key === open[0] ? spare[0]! : key
   const columnOf = ({ column }: PaperAudience): number =>
@@ -97,10 +96,10 @@ export function allot(series: PaperSeries, { voters, otherColumns, paperColumns 
   })
 
   const served = new Set(indexes.flat())
-  const without = voters.filter((_, i) => !served.has(i)).map(labelOf)
+  const unserved = voters.filter((_, i) => !served.has(i)).map(labelOf)
   const empty = series.papers.filter((_, i) => indexes[i]!.length === 0)
   const faults: TranslatableMessage[] = []
-  if (without.length > 0) faults.push((t) => t.papers.noPaper({ names: someOf(t, without, quoted) }))
+  if (unserved.length > 0) faults.push((t) => t.papers.noPaper({ names: someOf(t, unserved, quoted) }))
   if (empty.length > 0) faults.push((t) => t.papers.noVoters({ papers: someOf(t, empty, quoted) }))
 
   const doubts = [...groups].flatMap(([at, valueGroups]) => {

@@ -68,13 +68,13 @@ export async function generatePapers(
     const codes = itemsAt(made.credentials, indexes[i]!)
     const paperCodes = pointsFor(election, [...codes, ...made.credentials.slice(table.voters.length)])
     const paper = { ...table, voters: [...voters, ...spares] }
-    const { roll, register } = await writeCodeSet(join(out, election), paper, paperCodes, {
+    const written = await writeCodeSet(join(out, election), paper, paperCodes, {
       ...writing,
       election,
       listOnly: true,
       omitsCodes: options.storesCodesOnce,
     })
-    files.set(election, { roll, register })
+    files.set(election, written)
     papers.push({ election, name: series.papers[i]!, voters: voters.length })
     warnOfWeights(voters, reporter, limitedPaperName(series, i))
   }

@@ -37,7 +37,7 @@ import { type BallotShortage, shortageOf } from '../queries/short-members.ts'
 import type { CertifiedElection } from '../types.ts'
 
 /** What an election waits for: its preparation, a time, the causes that hold up a count, or an act of registrars. */
-export type Awaited =
+export type Wait =
   'key' | 'roll' | 'return-key' | 'opening' | CountAwaits | 'count' | 'totals' | 'declaration'
 
 /** The facts of one election. Times are in milliseconds since 1970. */
@@ -59,7 +59,7 @@ export interface Member {
   /** Only for `--json`, which has always had it. All else asks `status`. */
   readonly phase: ElectionRecord['phase']
   /** Undefined once nothing more must happen. */
-  readonly waitsFor: Awaited | undefined
+  readonly waitsFor: Wait | undefined
   /** False if the election only holds the roll of a meeting, and never opens. */
   readonly isVotedOn: boolean
   /** The description of the ballot papers or of the meeting. */
@@ -238,7 +238,7 @@ function codesIdOf(record: ElectionRecord): string {
   return membership.series.kind === 'papers' ? membership.id : memberUuid(membership.id, 0)
 }
 
-function findAwaited(record: ElectionRecord): Awaited | undefined {
+function findAwaited(record: ElectionRecord): Wait | undefined {
   switch (statusOf(record)) {
     case 'draft':
       if (record.roll === undefined) return 'roll'

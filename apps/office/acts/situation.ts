@@ -1,11 +1,9 @@
 /** Says how a vote stands, and what an officer can do now or why not, as plain data for commands and programs. */
 
-import type { Awaited } from '../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { mapValues } from '../../../core/base/collections.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { present } from '../../../core/base/present.ts'
-import type { ElectionStatus } from '../../../core/ledger/record/status.ts'
 import { type TranslatableMessage, textOf } from '../base/diagnostics/message.ts'
 import type { Refusal } from '../base/diagnostics/refusal.ts'
 import { oneLine } from '../base/format/text.ts'
@@ -15,35 +13,8 @@ import type { Asker, Offer, Scope } from './offer.ts'
 import { fetchOffers } from './offers.ts'
 import type { ChangeScope } from './requests/changes.ts'
 import { readGroupForActs } from './requests/subjects.ts'
+import type { PossibleAct, RefusedAct, Situation } from './situation-types.ts'
 import { readDecisions } from './succession.ts'
-
-/** An act that the officer can plan now. Times are in ISO 8601. */
-export interface PossibleAct {
-  readonly isPossible: true
-  /** The uuids of the elections that the act is for. */
-  readonly elections: readonly string[]
-  /** The first and the last time of a new closing, and one that a plan takes. */
-  readonly closing?: { readonly from: string; readonly to: string; readonly suggested: string }
-  /** The names of the candidates who can withdraw. */
-  readonly candidates?: readonly string[]
-}
-
-/** The refusal that the act's plan would meet. */
-export interface RefusedAct {
-  readonly isPossible: false
-  readonly code: string
-  readonly message: string
-  readonly values: Readonly<Record<string, unknown>>
-}
-
-/** How a vote stands for one officer. Later releases may add acts. */
-export interface Situation {
-  /** The status of the election that is furthest behind. */
-  readonly status: ElectionStatus
-  /** What that election waits for. Missing once nothing more must happen. */
-  readonly waitsFor?: Awaited
-  readonly acts: Readonly<Record<string, PossibleAct | RefusedAct>>
-}
 
 /** Reads the situation of an election, a poll or a series for the holder of these keys. */
 export async function fetchSituation(

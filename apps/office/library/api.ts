@@ -1,6 +1,6 @@
 /** The types of `psephos/office`. They are plain data, so that the office's own types stay free to change. */
 import type { ElectionDecision } from '../../../client/api.ts'
-import type { Situation } from '../acts/situation.ts'
+import type { Situation } from '../acts/situation-types.ts'
 
 /** The network and the key with which an administrator or a registrar works. */
 export interface OfficeOptions {

@@ -1,6 +1,6 @@
 /** The types of `psephos/office` for drafts. They follow from the schema of draft files. */
 
-import type { Situation } from '../acts/situation.ts'
+import type { Situation } from '../acts/situation-types.ts'
 import type { ElectionFile, PapersFile, PollFile } from '../importing/drafts/file-types.ts'
 import type { Plan, Registrar, RequestPlan, VoterRecord } from './api.ts'
 

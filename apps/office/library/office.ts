@@ -7,7 +7,7 @@ import type * as api from './api.ts'
 import type * as drafts from './drafts.ts'
 import { openRegistrar } from './registrar.ts'
 
-export type { PossibleAct, RefusedAct, Situation } from '../acts/situation.ts'
+export type { PossibleAct, RefusedAct, Situation } from '../acts/situation-types.ts'
 export { OfficeError, type OfficeErrorCode } from '../base/error.ts'
 export type {
   Change,

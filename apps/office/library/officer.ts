@@ -9,11 +9,12 @@ import { hasStableCode } from '../../../node/system/error.ts'
 import { withConsequences } from '../acts/consequences/consequences.ts'
 import { type ActPlan, approve, hashOfPlan, requireSignable } from '../acts/plan.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../acts/requests/disclosure.ts'
-import { fetchSituation, type Situation } from '../acts/situation.ts'
+import { fetchSituation } from '../acts/situation.ts'
+import type { Situation } from '../acts/situation-types.ts'
 import { type Act, type UnreportedAct, wordView } from '../acts/view.ts'
 import { ENGLISH_VIEWS, viewerOf, viewLines } from '../acts/view-lines.ts'
 import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
-import { Refusal, type Remedy } from '../base/diagnostics/refusal.ts'
+import type { Remedy } from '../base/diagnostics/refusal.ts'
 import { isFailure, OfficeError } from '../base/error.ts'
 import { FINALITY_TIMEOUT_S } from '../base/limits.ts'
 import { choosePeers, openClient, readTrust } from '../network/connection.ts'
@@ -159,8 +160,8 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
 
 /** Gives the errors of all layers one class, and words their remedies. */
 function rethrowAsOfficeError(error: unknown): never {
-  if (error instanceof Refusal && error.remedy) {
-    const advice = REMEDIES[error.remedy]
+  if (error instanceof OfficeError && error.remedy) {
+    const advice = REMEDIES[error.remedy as Remedy]
     if (advice) error.message += ` ${advice}`
     if (error.remedy === 'correct-setting') error.message = `${error.values.setting}: ${error.message}`
   }

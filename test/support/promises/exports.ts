@@ -21,7 +21,7 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
-  office: ['RollOptions'],
+  office: ['PossibleAct', 'RefusedAct', 'RollOptions', 'Situation'],
   client: OF_CLIENT,
   'client (browser)': OF_CLIENT,
 }

@@ -584,10 +584,7 @@ describe('psephos roll check', () => {
       assert.equal(run.exitCode, 0, run.stderr)
       const [registrar] = chain.genesis.registrars
       assert.match(run.stdout, new RegExp(`has accepted it\\. Signed by ${registrar?.name}.*must sign`))
-      assert.match(
-        (await check(1)).stderr,
-        /^error: roll-differs: .* has accepted a roll of 2 voters/m,
-      )
+      assert.match((await check(1)).stderr, /^error: roll-differs: .* has accepted a roll of 2 voters/m)
     }))
 })
 

@@ -20,7 +20,7 @@ const ELSEWHERE = [
 
 /** Texts that are only a part of another place's sentence. */
 const FRAGMENTS = [
-  /^((question|choice|proof|a weight of) …|… ballots|from … on|only if the closing is moved)$/,
+  /^((question|choice|proof|a weight of) …|… ballots|from … on|one of … bytes|only if the closing is moved)$/,
   /^(\w+ trustee$|key share(, |$)|,? (registrars )?and |the administrator must withdraw |election …: …$)/,
 ]
 

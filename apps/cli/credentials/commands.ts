@@ -3,7 +3,6 @@
  * for registrars, and `enrol`, `exchange` and `check` for voters.
  */
 
-import { Option } from 'commander'
 import { TABLE_FORMATS } from '../../office/base/files/table-format.ts'
 import { pairs } from '../../office/base/format/text.ts'
 import { FIELDS } from '../../office/documents/letters/fields.ts'
@@ -243,7 +242,6 @@ ${pairs(Object.entries(FIELDS).map(([name, what]) => [`  {${name}}`, what]))}`)
       '--undelivered',
       'also delete the codes that no e-mail has delivered, because you have sent letters',
     )
-    .addOption(new Option('--keep-register').hideHelp())
     .yes()
     .explain(`
 The command first says what will be lost, and asks. It keeps the public roll and all files that psephos did

@@ -13,6 +13,7 @@ import {
   readLetters,
 } from '../../../office/documents/letters/letters.ts'
 import { listNamedPapers } from '../../../office/documents/letters/voters-papers.ts'
+import { describeMembers } from '../../../office/mail/compose.ts'
 import { credentialsIn } from '../../../office/register/codes/credentials-file.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -36,11 +37,13 @@ export async function loadLetters(
   const { language, contact, page } = letters
   const isPage = letterKind(letters) === 'page'
   const hasBack = hasDigits(election)
+  // Letters announce the same closing as e-mails do.
+  const { member: first } = describeMembers(election, papers !== undefined)
   const ready = await cachedLetters(folder.credentials, {
     draft: join(folder.path, ELECTION_FILE),
     language,
     timeZone: election.timeZone,
-    closesAt: slowest?.terms.closing && slowest.closesAt,
+    closesAt: first?.terms.closing && first.closesAt,
     papers: listNamedPapers(papers?.members ?? []),
     countsEveryBallot: slowest?.countsEveryBallot,
     paperPlace: findPaperPlace(folder, progress, await folder.draft.read()),

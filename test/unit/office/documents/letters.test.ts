@@ -403,13 +403,6 @@ describe('psephos credentials forget', () => {
       assert.match(again.stderr, /^error: nothing-to-forget: /)
     }))
 
-  it('still takes --keep-register', () =>
-    atAnOffice(async ({ dir }) => {
-      const run = await runCommand(['credentials', 'forget', dir, '--keep-register', '--yes'])
-      assert.equal(run.exitCode, 0, run.stderr)
-      assert.deepEqual(readdirSync(dir).sort(), ['mapping.json', 'register.csv', 'roll.json'])
-    }))
-
   it('leaves alone what somebody else put beside the credentials', () =>
     atAnOffice(async ({ dir }) => {
       const note = join(dir, 'voters', 'notes.txt')

@@ -7,13 +7,15 @@
 import * as z from 'zod'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { compact, sortDescending, unique } from '../../../core/base/lists.ts'
-import { type CodedError, ok, type Result, refuse, unwrap } from '../../../core/base/result.ts'
+import { type CodedError, ok, type Result, unwrap } from '../../../core/base/result.ts'
 import { jsonFileText } from '../../../core/base/text.ts'
 import { unicodeJson } from '../../../core/base/unicode.ts'
 import { parseGenesis } from '../../../core/ledger/genesis.ts'
 import { isWebAddress, normaliseWebAddress } from '../../../network/http/requests.ts'
 import { listValidatorPageUrls } from '../../../network/page-addresses.ts'
 import { MAX_ADDRESS_LENGTH } from '../../../node/home/limits.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { refusal } from '../base/diagnostics/refusal.ts'
 import { INVITATION_BYTES_MAX, INVITATION_PEERS_MAX } from '../base/limits.ts'
 import { genesisPeers } from '../network/connection.ts'
 
@@ -42,13 +44,13 @@ export function encodeInvitation({ genesis, page, peers }: Invitation): Uint8Arr
 
 export function decodeInvitation(file: Uint8Array): Result<Invitation, CodedError<'invitation-invalid'>> {
   const parsed = INVITATION.safeParse(file.length > INVITATION_BYTES_MAX ? undefined : unicodeJson(file))
-  if (!parsed.success)
-    return refuse('invitation-invalid', 'not an invitation, or damaged; ask for a new one (psephos invite)')
+  if (!parsed.success) return refusal('invitation-invalid', say.invitation.damaged)
 
   const { page, peers } = parsed.data
   const genesis = utf8(parsed.data.genesis)
   const checked = parseGenesis(genesis)
-  if (!checked.ok) return refuse('invitation-invalid', `its genesis file: ${checked.error.detail}`)
+  if (!checked.ok)
+    return refusal('invitation-invalid', say.invitation.badGenesis({ detail: checked.error.detail }))
   return ok({ genesis, page, peers })
 }
 

@@ -4,12 +4,14 @@
  */
 
 import { toHex, utf8 } from '../../../core/base/bytes.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { type CodedError, ok, type Result } from '../../../core/base/result.ts'
 import { sha256Hex } from '../../../core/base/sha256.ts'
 import { jsonFileText } from '../../../core/base/text.ts'
 import { unicodeJson } from '../../../core/base/unicode.ts'
 import { sha256 } from '../../../core/crypto/hash.ts'
 import { type Card, encodeCardSigningBytes, verifyCard } from '../../../node/home/card.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { refusal } from '../base/diagnostics/refusal.ts'
 import { REPLY_BYTES_MAX, REPLY_CARDS_MAX } from '../base/limits.ts'
 
 /** 128 bits, so that a cheat cannot search for other cards with the same fingerprint. */
@@ -24,7 +26,7 @@ export function decodeReply(
 ): Result<readonly Card[], CodedError<'card-invalid' | 'card-forged'>> {
   const items = file.length > REPLY_BYTES_MAX ? [] : [unicodeJson(file) ?? []].flat()
   if (items.length === 0 || items.length > REPLY_CARDS_MAX)
-    return refuse('card-invalid', "neither a card nor a clerk's reply, or damaged; ask for the file again")
+    return refusal('card-invalid', say.invitation.badReply)
 
   const cards: Card[] = []
   for (const item of items) {

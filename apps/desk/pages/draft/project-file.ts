@@ -108,7 +108,7 @@ function readList(
   const t = texts.budgets.file
   const bare = fieldsIn(bareOf(question))
   const read = readProjects(bytes, { budget: amountIn(`${bare.budget}`) })
-  if (!read.ok) return errorText(texts, read.error) + ('words' in read.error ? '' : ` (${read.error.detail})`)
+  if (!read.ok) return errorText(texts, read.error)
   const own = listProjects(question)
   const projects = matchNamesakes(read.value.projects, own)
   if (typeof projects === 'string') return t.namesakes({ names: projects })

@@ -95,7 +95,7 @@ function columnsOf({ voters }: ReadyLetters): readonly string[] {
 function findMistake({ letters: t }: Texts, text: string, ready: ReadyLetters): string | undefined {
   if (text.length > LETTER_TEXT_LENGTH_MAX) return t.tooLong({ most: LETTER_TEXT_LENGTH_MAX })
   const template = readTemplate(text, columnsOf(ready), [])
-  const line = template.ok ? undefined : /^line (\d+)/.exec(template.error.detail)?.[1]
+  const line = template.ok ? undefined : template.error.values?.line
   if (line !== undefined) return t.text.unknown({ line: text.split('\n')[Number(line) - 1]! })
 
   // A line with {contact} is left out if the office has no contact details.

@@ -2,10 +2,8 @@
 
 import { compact, without } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import { say, someOf, type TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { Refusal, refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError } from '../../base/error.ts'
 import { describeEncoding, readTextBytes } from '../../base/files/decode-text.ts'
 import { LIMIT_KEYS } from '../../counting/budgets/ballots.ts'
 import { MINIMUM_KEY, readPabulib } from '../../counting/budgets/read.ts'
@@ -35,14 +33,7 @@ export function readProjects(
 ): Result<ImportedProjects, CodedError> {
   if (/^\W*META\W*\n/i.test(new TextDecoder().decode(bytes.subarray(0, 64)))) {
     const decoded = readTextBytes(bytes, options.encoding)
-    try {
-      return decoded.ok ? readPabulibProjects(decoded.value.text, options.budget) : decoded
-    } catch (error) {
-      // The file's comments can name projects that it lacks.
-      if (error instanceof Refusal) return refusal('file-malformed', error.words)
-      if (error instanceof OfficeError) return refuse('file-malformed', error.message)
-      throw error
-    }
+    return decoded.ok ? readPabulibProjects(decoded.value.text, options.budget) : decoded
   }
 
   const table = readProjectTable(bytes, options)

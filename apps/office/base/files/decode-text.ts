@@ -6,7 +6,7 @@
 import iconv from 'iconv-lite'
 import { detectAll } from 'jschardet'
 import { countDistinct, sortBy, sortNumbers } from '../../../../core/base/lists.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import { unicodeText, withPlainLineEnds } from '../../../../core/base/unicode.ts'
 import { say, type TranslatableMessage } from '../diagnostics/message.ts'
 import { refusal } from '../diagnostics/refusal.ts'
@@ -104,7 +104,7 @@ function decodeAs(bytes: Uint8Array, encoding: string): Result<DecodedText, Text
   const decode = findDecoder(encoding)
   if (decode === undefined) {
     const known = ['utf-8', 'utf-16le', ...CODE_PAGES].join(', ')
-    return refuse('file-unreadable', `there is no encoding "${encoding}"; known are ${known}`)
+    return refusal('file-unreadable', say.lists.unknownEncoding({ encoding, known }))
   }
   const text = decode(bytes)
   // Windows itself accepts the five bytes that windows-1252 leaves undefined.

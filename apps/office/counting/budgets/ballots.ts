@@ -3,6 +3,7 @@
 import { sumBigInts, sumOf } from '../../../../core/base/collections.ts'
 import { tabulate } from '../../../../core/base/lists.ts'
 import { listProjectLimits } from '../../../../core/election/budgets/limits.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { hasRepeats } from '../../base/lists.ts'
 import type { PabulibCategories } from './categories.ts'
 import {
@@ -69,28 +70,22 @@ export function extractBallots(
 ): readonly FileBallot[] {
   if (VOTES.rows.length === 0) return []
   const isWritten = VOTES.columns.includes('points')
-  if (isWritten && !hasPoints(type))
-    rejectBudget(`VOTES has points, but vote_type is ${type}; correct one of them`)
+  if (isWritten && !hasPoints(type)) rejectBudget(say.pabulib.strayPoints({ type }))
   // Places give points such as 3, 2, 1. This is safe to assume only if the stated scores can confirm it.
   const isByPlace = !isWritten && hasPoints(type)
   if (isByPlace && (type !== 'ordinal' || !PROJECTS.columns.includes('score')))
-    rejectBudget('the file does not say how many points a ballot gives; add a column points to VOTES')
+    rejectBudget(say.pabulib.noPoints)
   const max = (isByPlace ? wholeAt(meta, 'max_length') : undefined) ?? ids.length
 
   const numbers = new Map(ids.map((id, project) => [id, project]))
   return VOTES.rows.map((row) => {
     const projects = splitItems(cellOf(VOTES, row, 'vote')!).map(
-      ({ text, line }) =>
-        numbers.get(text) ?? rejectBudget(`there is no project "${text}"; correct the ballot`, line),
+      ({ text, line }) => numbers.get(text) ?? rejectBudget(say.pabulib.noProject({ text }), line),
     )
     const points = isWritten
       ? splitItems(cellOf(VOTES, row, 'points')).map(toWhole)
       : projects.map((_, place) => (isByPlace ? Math.max(0, max - place) : 1))
-    if (points.length !== projects.length)
-      rejectBudget(
-        'the ballot does not have one number of points for each of its projects; correct it or remove it',
-        row.number,
-      )
+    if (points.length !== projects.length) rejectBudget(say.pabulib.unevenPoints, row.number)
     return { projects, points }
   })
 }

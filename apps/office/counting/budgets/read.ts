@@ -12,6 +12,7 @@
 
 import { compact, indexesWhere, without } from '../../../../core/base/lists.ts'
 import type { CodedError, Result } from '../../../../core/base/result.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import type { Optional } from '../../base/lists.ts'
 import {
@@ -153,16 +154,15 @@ function parseForm(meta: BallotForm['meta'], PROJECTS: PabulibSection): BallotFo
   const { text, line } = requireKey(meta, 'vote_type')
   const type =
     VOTE_TYPES.find((known) => known === text) ??
-    rejectBudget(`vote_type is "${text}"; write one of ${VOTE_TYPES.join(', ')}`, line)
+    rejectBudget(say.pabulib.voteType({ text, known: VOTE_TYPES.join(', ') }), line)
   const unmarked = meta.get('default_score')
-  if (unmarked && toWhole(unmarked) !== 0)
-    rejectBudget('default_score must be 0; write all points on the ballots', unmarked.line)
+  if (unmarked && toWhole(unmarked) !== 0) rejectBudget(say.pabulib.defaultScore, unmarked.line)
 
   const ids = columnOf(PROJECTS, 'project_id')!
   if (ids.length === 0 || ids.length > PROJECTS_MAX)
-    rejectBudget(`there are ${ids.length} projects; a file can have 1 to ${PROJECTS_MAX}`)
+    rejectBudget(say.pabulib.projectCount({ count: ids.length, most: PROJECTS_MAX }))
   const divided = ids.find((id) => id.text.includes(','))
-  if (divided) rejectBudget(`remove the comma from project_id "${divided.text}"`, divided.line)
+  if (divided) rejectBudget(say.pabulib.comma({ text: divided.text }), divided.line)
   checkStated(meta.get('num_projects'), ids.length, 'PROJECTS')
   const costs = columnOf(PROJECTS, 'cost')!.map((cell) => toCents(cell, meta.get('currency')?.text))
   return { meta, type, ids: ids.map((id) => id.text), costs, ...extractCategories(meta, PROJECTS) }
@@ -181,29 +181,23 @@ function addUpBallots(
   const scores = addUpPoints(ballots, ids.length)
 
   for (const [project, row] of section.rows.entries()) {
-    if (scores[project]! > NUMBER_MAX)
-      rejectBudget(`a project can get at most ${NUMBER_MAX} points`, row.number)
+    if (scores[project]! > NUMBER_MAX) rejectBudget(say.pabulib.manyPoints({ most: NUMBER_MAX }), row.number)
     checkStated(cellOf(section, row, 'votes'), votes[project]!, 'VOTES')
-    checkStated(cellOf(section, row, 'score'), scores[project]!, 'VOTES', 'add or correct its column points')
+    checkStated(cellOf(section, row, 'score'), scores[project]!, 'VOTES')
   }
   return scores
 }
 
-function checkStated(
-  stated: PabulibCell | undefined,
-  actual: number,
-  section: string,
-  remedy = 'get the complete file, or correct the number',
-): void {
+function checkStated(stated: PabulibCell | undefined, actual: number, section: string): void {
   if (stated && toWhole(stated) !== actual)
     rejectBudget(
-      `${stated.name} is ${stated.text}, but the section ${section} gives ${actual}; ${remedy}`,
+      say.pabulib.otherTotal({ name: stated.name, text: stated.text, section, actual }),
       stated.line,
     )
 }
 
 function requireKey(meta: BallotForm['meta'], key: string): PabulibCell {
-  return meta.get(key) ?? rejectBudget(`META has no line for ${key}; add it`)
+  return meta.get(key) ?? rejectBudget(say.pabulib.noKey({ key }))
 }
 
 function describeUnused(

@@ -5,7 +5,8 @@
 
 import { csvLine } from '../../../../core/base/csv.ts'
 import { includesAll } from '../../../../core/base/lists.ts'
-import { refuse } from '../../../../core/base/result.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { refusal } from '../../base/diagnostics/refusal.ts'
 import { orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { hasRepeats } from '../../base/lists.ts'
 import { amountIn, listAmounts } from '../../importing/tables/amounts.ts'
@@ -44,13 +45,13 @@ export function splitSections(text: string): PabulibSections {
     const title = SECTIONS.find((name) => row.cells.length === 1 && row.cells[0]!.toUpperCase() === name)
     if (!title && parts.length > 0) parts.at(-1)!.push(row)
     else if (title === SECTIONS[parts.length]) parts.push([])
-    else rejectBudget('a Pabulib file consists of META, PROJECTS and VOTES, in this order', row.number)
+    else rejectBudget(say.pabulib.order, row.number)
   }
 
   const [meta = [], projects = [], votes = []] = parts
   const [comment] = [projects, votes].flatMap((part) => findCommentedRows(part.slice(1)))
 
-  if (comment) rejectBudget('this seems to be a comment; remove the line, or its # or //', comment.number)
+  if (comment) rejectBudget(say.pabulib.comment, comment.number)
 
   const sections = {
     META: parseSection('META', meta),
@@ -62,32 +63,24 @@ export function splitSections(text: string): PabulibSections {
   const bare = sections.VOTES.rows.find(
     ({ number, cells }) => cells.length === 1 && !lines[number - 1]?.includes(';'),
   )
-  if (bare) rejectBudget('a ballot needs ";" after voter_id; add it, or remove the line', bare.number)
+  if (bare) rejectBudget(say.pabulib.bareBallot, bare.number)
   return sections
 }
 
 function parseSection(name: SectionName, [head, ...rows]: readonly TableRow[]): PabulibSection {
   const columns = head?.cells.map((cell) => cell.toLowerCase()) ?? []
   if (!includesAll(columns, REQUIRED[name]))
-    rejectBudget(
-      `the file needs a section ${name} with the headings ${REQUIRED[name].join(';')}`,
-      head?.number,
-    )
-  if (columns.includes('') || hasRepeats(columns))
-    rejectBudget('give each column a heading of its own', head?.number)
+    rejectBudget(say.pabulib.noSection({ name, headings: REQUIRED[name].join(';') }), head?.number)
+  if (columns.includes('') || hasRepeats(columns)) rejectBudget(say.pabulib.headings, head?.number)
 
   const [key] = REQUIRED[name]
   const lines = new Map<string, number>()
   for (const row of rows) {
-    if (row.cells.length > columns.length)
-      rejectBudget(
-        'there are more cells than headings; put quotation marks around a text with ";"',
-        row.number,
-      )
+    if (row.cells.length > columns.length) rejectBudget(say.pabulib.extraCells, row.number)
     const id = row.cells[columns.indexOf(key)]
-    if (!id) rejectBudget(`${key} is empty; fill it in`, row.number)
-    if (lines.has(id))
-      rejectBudget(`${key} "${id}" is also on line ${lines.get(id)}; keep only one`, row.number)
+    if (!id) rejectBudget(say.pabulib.empty({ key }), row.number)
+    const earlier = lines.get(id)
+    if (earlier) rejectBudget(say.pabulib.repeated({ key, id, earlier }), row.number)
     lines.set(id, row.number)
   }
   return { columns, rows }
@@ -123,23 +116,20 @@ export function toCents({ name, text, line }: PabulibCell, currency?: string): n
   const amount = amountIn(text, currency)
   if (amount !== undefined && amount <= NUMBER_MAX) return Math.round(amount * CENTS)
 
-  const readings = listAmounts(text, currency)
-  const remedy =
-    readings.length > 1
-      ? `it can mean ${readings.join(' or ')}, so write it without separating the thousands`
-      : `write an amount such as 1500 or 1500.50, up to ${NUMBER_MAX}`
-  rejectBudget(`${name} is "${text}"; ${remedy}`, line)
+  const [first = '', second] = listAmounts(text, currency)
+  if (second !== undefined) rejectBudget(say.pabulib.unclearAmount({ name, text, first, second }), line)
+  rejectBudget(say.pabulib.noAmount({ name, text, most: NUMBER_MAX }), line)
 }
 
 /** Reads a whole number. */
 export function toWhole({ name, text, line }: PabulibCell): number {
   if (/^\d+(\.0)?$/.test(text) && Number(text) <= NUMBER_MAX) return Number(text)
-  rejectBudget(`${name} is "${text}"; write a whole number from 0 to ${NUMBER_MAX}`, line)
+  rejectBudget(say.pabulib.noWhole({ name, text, most: NUMBER_MAX }), line)
 }
 
 /** Stops reading a budget file, up to the surrounding `catchRejection`. */
-export function rejectBudget(detail: string, line?: number): never {
-  reject(refuse('budget-malformed', line ? `line ${line}: ${detail}` : detail))
+export function rejectBudget(text: TranslatableMessage, line?: number): never {
+  reject(refusal('budget-malformed', line ? say.lists.atLine({ line, text }) : text))
 }
 
 /** Writes a file from the rows of each section. The first row has the headings. */

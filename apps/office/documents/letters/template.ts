@@ -8,7 +8,9 @@
  */
 
 import { collect, without } from '../../../../core/base/lists.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { ok, type Result } from '../../../../core/base/result.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import { headingKey } from '../../importing/tables/headings.ts'
 import { FIELDS, LATER_FIELDS, type LetterField } from './fields.ts'
 import { phrasesIn } from './texts.ts'
@@ -30,14 +32,15 @@ export function readTemplate(
   text: string,
   columns: readonly string[] = [],
   yielding: readonly LetterField[] = LATER_FIELDS,
-): Result<readonly TemplateBlock[], CodedError<'template-invalid'>> {
+): Result<readonly TemplateBlock[], RefusalData<'template-invalid'>> {
   const blocks: TemplateBlock[] = []
   let paragraph: (readonly TemplatePart[])[] = []
   for (const [i, line] of text.split(/\r?\n/).entries()) {
     const isHeading = /^#\s/.test(line)
     const parts = splitLine((isHeading ? line.slice(2) : line).trim(), columns, yielding)
     const [fault] = collect(parts, (part) => findFault(part, columns))
-    if (fault !== undefined) return refuse('template-invalid', `line ${i + 1}: ${fault}`)
+    if (fault !== undefined)
+      return refusal('template-invalid', say.lists.atLine({ line: i + 1, text: fault }))
     if (isHeading) blocks.push({ kind: 'heading', lines: [parts] })
     if (isHeading || parts.length === 0) paragraph = []
     else {
@@ -46,12 +49,12 @@ export function readTemplate(
     }
   }
 
-  if (!hasField(blocks, 'credential'))
-    return refuse('template-invalid', 'the field {credential} is missing, and without it nobody can vote')
+  const field = '{credential}'
+  if (!hasField(blocks, 'credential')) return refusal('template-invalid', say.template.noCode({ field }))
   if (!hasField(dropEmptyLines(blocks, { description: '', papers: [] }), 'credential'))
-    return refuse(
+    return refusal(
       'template-invalid',
-      'the line with {credential} also has {description} or {papers}; divide the line',
+      say.template.sharedLine({ field, first: '{description}', second: '{papers}' }),
     )
   return ok(blocks)
 }
@@ -127,13 +130,11 @@ function splitLine(
   })
 }
 
-function findFault(part: TemplatePart, columns: readonly string[]): string | undefined {
+function findFault(part: TemplatePart, columns: readonly string[]): TranslatableMessage | undefined {
   if (!('text' in part)) return undefined
   const [wrong] = /[{｛][^}｝]*[}｝]?|[}｝]/.exec(part.text) ?? []
   const known = [...Object.keys(FIELDS), ...columns].map((name) => `{${name}}`)
-  return wrong === undefined
-    ? undefined
-    : `only fields may have braces; the fields are ${known.join(', ')}; correct "${wrong}"`
+  return wrong === undefined ? undefined : say.template.braces({ known: known.join(', '), wrong })
 }
 
 export function lineHas(line: readonly TemplatePart[], field: LetterField): boolean {

@@ -86,6 +86,16 @@ describe("a city's budget at the desk", () => {
       }
     }))
 
+  it('refuses a malformed Pabulib file in Japanese, with its line and its value', () =>
+    atADesk(async (scene) => {
+      const { election, press } = await anEditor(scene, 'budget')
+      await scene.browser.send('language', { language: 'ja', place: `draft?election=${election}` })
+      const malformed = utf8(new TextDecoder().decode(PABULIB).replace(/1;1\n$/, '1;77\n'))
+      const { text } = await press('', { 'projects-1': malformed })
+      assert.match(text.replace(/<\/?bdi>|\p{Cf}/gu, ''), /16行目.事業「77」はありません/)
+      assert.doesNotMatch(text, /there is no project/i)
+    }))
+
   it('takes 240 projects and their rules from a Pabulib file', () =>
     atADesk(async (scene) => {
       const { press, stored, publish } = await anEditor(scene, 'budget')

@@ -5,9 +5,10 @@
 
 import { parse } from 'node:path'
 import { plainProse } from '../../../../client/drawing/prose.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import { MAX_DOCUMENT_BYTES } from '../../../../core/election/rules/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { orFail } from '../../../office/base/error.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import type { PictureFrame } from '../../../office/importing/drafts/appearance/limits.ts'
@@ -188,6 +189,6 @@ export async function storeUpload(
     const file = orFail(await prepareFile(role, bytes, frame))
     return ok(await storeFile(directory, file.bytes, `.${file.extension}`))
   } catch (error) {
-    return refuse('file-refused', `${name}: ${errorText(texts, error)}`)
+    return refusal('file-refused', () => `${name}: ${errorText(texts, error)}`)
   }
 }

@@ -6,7 +6,7 @@ import { custodyOf } from '../../../../client/custody/holders.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { sumBigInts } from '../../../../core/base/collections.ts'
 import { collect, compact, itemsAt } from '../../../../core/base/lists.ts'
-import { ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { ok, type Result } from '../../../../core/base/result.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
 import type { Booklet } from '../../../../core/election/files/types.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
@@ -470,11 +470,9 @@ function readSingle({ draft, exchange }: DividedFile, context: Reading): Planned
 
 function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Planned {
   if (exchange && context.listed)
-    return refuse(
+    return refusal(
       'usage',
-      'each electorate has a list of voters of its own, so the exchanges cannot follow ' +
-        'from one list; say in the draft how many voters each electorate has, such as { name: ' +
-        'Athens, exchange: { voters: 240 } }',
+      say.publication.errors.pollList({ example: '{ name: Athens, exchange: { voters: 240 } }' }),
     )
 
   const read = readPollDraft(draft, context)

@@ -10,7 +10,7 @@ import { toHex } from '../../../../core/base/bytes.ts'
 import { hasFields } from '../../../../core/base/collections.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
-import { type CodedError, type Result, refuse } from '../../../../core/base/result.ts'
+import type { CodedError, Result } from '../../../../core/base/result.ts'
 import type { Appearance } from '../../../../core/election/rules/appearance.ts'
 import type { ElectionSeries, Provisions } from '../../../../core/election/rules/provisions.ts'
 import { MAX_DESCRIPTION_BYTES } from '../../../../core/ledger/limits.ts'
@@ -29,6 +29,7 @@ import {
   collectProblems,
   type DraftField,
   type DraftRejection,
+  draftFault,
   rejectDraft,
   requireDraftFile,
 } from './draft-field.ts'
@@ -222,7 +223,7 @@ export function readTimeField(
   timeZone?: string,
 ): Result<number, CodedError<'draft-invalid'>> {
   const time = readTime(text, now, timeZone)
-  return time.ok ? time : refuse('draft-invalid', `"${field}": ${time.error.detail}`)
+  return time.ok ? time : draftFault(`"${field}": ${time.error.detail}`)
 }
 
 /** Returns the `timeZone` field of a draft file, if it has one. */

@@ -12,7 +12,7 @@ import { certifyTranslations, type Translations } from '../../../../client/queri
 import { hasFields } from '../../../../core/base/collections.ts'
 import { collect } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import { isObject } from '../../../../core/base/unknown.ts'
 import { TRANSLATIONS_BYTES_MAX } from '../../../../core/election/limits.ts'
 import type { AnyQuestion } from '../../../../core/election/question-types.ts'
@@ -28,7 +28,7 @@ import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { replaceFileAtomically } from '../../../../node/system/files/durable-writes.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
-import { type DraftField, rejectDraft } from './draft-field.ts'
+import { type DraftField, draftFault, rejectDraft } from './draft-field.ts'
 import { ELECTION } from './schema.ts'
 import { plainDigits } from './shares.ts'
 
@@ -140,7 +140,7 @@ function addCompanion(draft: ElectionDraft, attachments: DraftAttachments): Acco
 
 function checkForm(draft: AccompaniedDraft): Accompanied {
   const form = checkDraft(draft)
-  return form.ok ? ok(draft) : refuse('draft-invalid', form.error.detail)
+  return form.ok ? ok(draft) : draftFault(form.error.detail)
 }
 
 /**

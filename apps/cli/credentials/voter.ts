@@ -5,6 +5,7 @@
 import { createCredential } from '../../../core/election/voters/credentials.ts'
 import { createEnrolment, enrolmentTexts } from '../../../core/election/voters/enrolment.ts'
 import { systemRandom } from '../../../node/system/random.ts'
+import { textOf } from '../../office/base/diagnostics/message.ts'
 import { usageError } from '../../office/base/error.ts'
 import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
 import { voterNameError } from '../../office/importing/voters/names.ts'
@@ -42,7 +43,7 @@ export async function runEnrol(options: EnrolOptions, context: CommandContext): 
     )
   const name = options.name.trim()
   const fault = voterNameError(name)
-  if (fault !== undefined) throw usageError(`--name: ${fault}`)
+  if (fault !== undefined) throw usageError(`--name: ${textOf(fault)}`)
   if (entry !== undefined) await requireFree(entry)
 
   const credential = createCredential(systemRandom)

@@ -23,6 +23,14 @@ const DEFINING = [
   'apps/office/network/transactions.ts',
 ]
 
+/** The files whose English refusals no clerk meets, each with the reason. */
+const UNMET: Readonly<Record<string, string>> = {
+  'apps/office/importing/tables/times.ts': 'the forms of the desk word an unclear time at its field',
+  'apps/office/importing/tables/yaml-or-json.ts': 'the desk passes only JSON that it has written itself',
+  'apps/enrolment/entries/entry.ts': 'the desk words a refused entry by the code of its warning',
+  'apps/enrolment/log-in/token.ts': 'the desk words a refused token as a refused entry',
+}
+
 /** The codes that only the work of voters, trustees or validators can cause, or another kind of store. */
 const NOT_AT_DESK = `
   aborted answers-invalid board-full code-invalid desk-failed earlier-not-final not-enrolling other-ballot slowed-down
@@ -53,6 +61,13 @@ function findEnglishErrors(files: readonly SourceFile[]): readonly string[] {
     .filter(({ code }) => /\b(?:new|extends) OfficeError\b|\busageError\(/.test(code))
     .map(({ path }) => path)
     .filter((path) => !DEFINING.includes(path))
+}
+
+/** Returns the files that call `refuse` of `core/base/result.ts`, which takes only an English text. */
+function findEnglishRefusals(files: readonly SourceFile[]): readonly string[] {
+  return listReached('apps/desk/server.ts', files)
+    .filter(({ text }) => /^import \{[^}]*\brefuse\b[^}]*\} from '[^']*\/base\/result\.ts'/m.test(text))
+    .map(({ path }) => path)
 }
 
 /** Reads the members of a union of strings from its source. */
@@ -97,6 +112,18 @@ describe('the refusals that a clerk can meet', () => {
     ]
     assert.deepEqual(findEnglishErrors(planted), ['apps/office/b.ts'])
     assert.deepEqual(findEnglishErrors(sourceFiles(['apps'])), [])
+  })
+
+  it('are never returned by a reader with only an English text', () => {
+    const english = "import { ok, refuse } from '../../core/base/result.ts'\nrefuse('busy', 'try again')\n"
+    const planted = [
+      aSourceFile('apps/desk/server.ts', "import './a.ts'\nimport { b } from '../office/b.ts'\n"),
+      aSourceFile('apps/desk/a.ts', "field.refuse('cost-high', 'the words of a command')\n"),
+      aSourceFile('apps/office/b.ts', english),
+      aSourceFile('apps/cli/c.ts', english),
+    ]
+    assert.deepEqual(findEnglishRefusals(planted), ['apps/office/b.ts'])
+    assert.deepEqual(findEnglishRefusals(sourceFiles(['apps'])).toSorted(), Object.keys(UNMET).toSorted())
   })
 
   it('have a message for each code of the client and of the ledger', () => {

@@ -2,6 +2,7 @@
 
 import { dirname, join } from 'node:path'
 import { pathExists } from '../../../../node/home/home.ts'
+import { textOf } from '../../base/diagnostics/message.ts'
 import { usageError } from '../../base/error.ts'
 import { readText } from '../../base/files/read-write.ts'
 import { MOTIONS_BYTES_MAX } from '../../base/limits.ts'
@@ -62,7 +63,7 @@ function checkNewVoter(typed: string, { number = '' }: NamedVoterChange): Listed
   const name = cleanName(typed)
   const id = cleanName(number)
   const fault = voterNameError(name) ?? (id === '' ? undefined : voterNameError(id))
-  if (fault !== undefined) throw usageError(`correct the name or number of the new voter: ${fault}`)
+  if (fault !== undefined) throw usageError(`correct the name or number of the new voter: ${textOf(fault)}`)
   return { name, id }
 }
 

@@ -4,8 +4,8 @@
  * refuses ambiguous files.
  */
 
-import type { CodedError, Result } from '../../../../core/base/result.ts'
-import { refusal } from '../../base/diagnostics/refusal.ts'
+import type { Result } from '../../../../core/base/result.ts'
+import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { binaryMessage, detectBinaryKind, readTextBytes } from '../../base/files/decode-text.ts'
 import { readDelimited, type Separator } from './delimited.ts'
@@ -28,7 +28,7 @@ export interface TableFile {
   readonly encoding?: string
 }
 
-export type TableFileRejection = CodedError<'file-unreadable' | 'file-too-large' | 'csv-malformed'>
+export type TableFileRejection = RefusalData<'file-unreadable' | 'file-too-large' | 'csv-malformed'>
 
 /**
  * Reads the cells of a file. If the format is not supported, the error says in which format to save the file.

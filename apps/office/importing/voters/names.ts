@@ -1,5 +1,6 @@
 /** Cleans and compares voters' names, which different people and programs write in different ways. */
 import { normalised } from '../../../../core/base/unicode.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { VOTER_NAME_LENGTH_MAX } from '../../base/limits.ts'
 import { asciiDigits } from '../tables/numbers.ts'
 
@@ -66,10 +67,9 @@ export function numberKey(text: string): string {
 }
 
 /** Returns what is wrong with a voter's name or id, or undefined if nothing is. */
-export function voterNameError(name: string): string | undefined {
-  if (name === '') return 'no name or id'
-  if ([...name].length > VOTER_NAME_LENGTH_MAX)
-    return `the name has more than ${VOTER_NAME_LENGTH_MAX} characters`
-  if (!/[\p{L}\p{N}\p{Co}]/u.test(name)) return `"${name}" has no letter`
-  return /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(name) ? 'the name has a control character' : undefined
+export function voterNameError(name: string): TranslatableMessage | undefined {
+  if (name === '') return say.voterName.missing
+  if ([...name].length > VOTER_NAME_LENGTH_MAX) return say.voterName.long({ most: VOTER_NAME_LENGTH_MAX })
+  if (!/[\p{L}\p{N}\p{Co}]/u.test(name)) return say.voterName.noLetter({ name })
+  return /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(name) ? say.voterName.control : undefined
 }

@@ -8,9 +8,11 @@
 import { join } from 'node:path'
 import { compact, flatMapAsync } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import { isCredential } from '../../../../core/election/voters/credentials.ts'
 import { pathExists } from '../../../../node/home/home.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { refusal } from '../../base/diagnostics/refusal.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../base/limits.ts'
 import { headingKey, kindOf } from '../../importing/tables/headings.ts'
@@ -73,7 +75,7 @@ export function convertHolders<T>(
   convert: HolderConverter<T>,
   list: ReturnType<typeof readList> = readList(bytes),
 ): Result<readonly T[], CredentialsRefusal> {
-  if (!list.ok) return refuse('credentials-invalid', list.error.detail)
+  if (!list.ok) return refusal('credentials-invalid', list.error.words!)
 
   const { rows, heading, nameAt, credentialAt } = findLayout(list.value.sheets.map(withPlainNumbers))
   const findColumn = (kind: 'id' | 'email'): number =>
@@ -86,7 +88,7 @@ export function convertHolders<T>(
   const read: ReadEntry[] = []
   const width = Math.max(heading.length, credentialAt + 1)
   for (const { number, cells } of rows) {
-    if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
+    if (cells.slice(width).some(hasCredential)) return refusal('credentials-invalid', unreadText(number))
     const credential = cells[credentialAt] ?? ''
     const text = cells.join()
     // `unreadLineError` reports a row as missed if the row seems to have a public credential that is not in
@@ -98,7 +100,7 @@ export function convertHolders<T>(
 
     const name = cleanName(cells[nameAt] ?? '')
     const fault = voterNameError(name)
-    if (fault !== undefined) return refuse('credentials-invalid', `line ${number}: ${fault}`)
+    if (fault !== undefined) return refuseLine(number, fault)
     const holder: Omit<CredentialHolder, 'columns'> = {
       line: number,
       name,
@@ -111,7 +113,11 @@ export function convertHolders<T>(
   // If a row has no credential, skip the check for missed rows. The caller reports that row with its line
   // number.
   const fault = isWhole ? unreadLineError(bytes, read) : undefined
-  return fault === undefined ? ok(holders) : refuse('credentials-invalid', fault)
+  return fault === undefined ? ok(holders) : refusal('credentials-invalid', fault)
+}
+
+function refuseLine(line: number, text: TranslatableMessage): Result<never, CredentialsRefusal> {
+  return refusal('credentials-invalid', say.lists.atLine({ line, text }))
 }
 
 function hasCredential(cell: string): boolean {
@@ -155,14 +161,12 @@ export function readCredentials(bytes: Uint8Array): Result<readonly CredentialHo
 
   const lineOf = new Map<string, number>()
   for (const { credential, line } of holders.value) {
-    if (!isCredential(credential))
-      return refuse('credentials-invalid', `line ${line}: there is no valid credential`)
+    if (!isCredential(credential)) return refuseLine(line, say.codesFile.invalid)
     const earlier = lineOf.get(credential)
-    if (earlier !== undefined)
-      return refuse('credentials-invalid', `line ${line}: its credential is already on line ${earlier}`)
+    if (earlier !== undefined) return refuseLine(line, say.codesFile.repeated({ earlier }))
     lineOf.set(credential, line)
   }
-  return holders.value.length === 0 ? refuse('credentials-invalid', 'there is no credential in it') : holders
+  return holders.value.length === 0 ? refusal('credentials-invalid', say.codesFile.empty) : holders
 }
 
 /** Returns the path of the private credentials file in a directory that `credentials generate` wrote. */

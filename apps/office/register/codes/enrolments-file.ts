@@ -9,7 +9,7 @@
 import * as z from 'zod'
 import { fromHex, jsonOf, toHex } from '../../../../core/base/bytes.ts'
 import { csvLine, plainCell } from '../../../../core/base/csv.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import { isCredential } from '../../../../core/election/voters/credentials.ts'
 import {
   type Enrolment,
@@ -17,6 +17,8 @@ import {
   enrolmentTexts,
   verifyEnrolment,
 } from '../../../../core/election/voters/enrolment.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { refusal } from '../../base/diagnostics/refusal.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { headingKey, kindOf } from '../../importing/tables/headings.ts'
 import { readList } from '../../importing/tables/read.ts'
@@ -67,8 +69,7 @@ export function readEnrolments(
       ? ok(parseJsonEntries(text.value.text))
       : parseListEntries(bytes)
   if (!entries.ok) return entries
-  if (entries.value.length === 0)
-    return refuse('enrolments-invalid', 'there is no entry in it; ask for the file again, or leave it out')
+  if (entries.value.length === 0) return refusal('enrolments-invalid', say.codesFile.noEntry)
 
   const read = entries.value.flatMap(({ enrolment }) =>
     enrolment ? [{ credential: toHex(enrolment.credential), proof: toHex(enrolment.proof) }] : [],
@@ -76,7 +77,7 @@ export function readEnrolments(
   // Check whether the parser has overlooked an entry. Skip this check if an entry is malformed, because
   // callers refuse such a file anyway.
   const fault = read.length === entries.value.length ? unreadLineError(bytes, read) : undefined
-  return fault === undefined ? entries : refuse('enrolments-invalid', fault)
+  return fault === undefined ? entries : refusal('enrolments-invalid', fault)
 }
 
 /**
@@ -119,7 +120,7 @@ function splitObjects(text: string): readonly { readonly text: string; readonly 
  */
 function parseListEntries(bytes: Uint8Array): ReturnType<typeof readEnrolments> {
   const list = readList(bytes)
-  if (!list.ok) return refuse('enrolments-invalid', list.error.detail)
+  if (!list.ok) return refusal('enrolments-invalid', list.error.words!)
 
   const rows = list.value.sheets.map(withPlainNumbers)[0]?.rows ?? []
   const first = rows.findIndex(({ cells }) => credentialsOf(cells.join()).length > 0)

@@ -2,6 +2,7 @@
 
 import { setOf } from '../../../../core/base/collections.ts'
 import { collect } from '../../../../core/base/lists.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { findUnreadLine, splitRawLines } from '../../importing/tables/raw-lines.ts'
 
 /** The credential and proof that the parser found in one entry or row, in hexadecimal. */
@@ -27,7 +28,10 @@ export function proofsOf(text: string): readonly string[] {
  * Returns an error message for the first line with a credential or proof that is not in `read`, or undefined
  * if there is no such line.
  */
-export function unreadLineError(bytes: Uint8Array, read: readonly ReadEntry[]): string | undefined {
+export function unreadLineError(
+  bytes: Uint8Array,
+  read: readonly ReadEntry[],
+): TranslatableMessage | undefined {
   const lines = splitRawLines(bytes)
   const credentials = read.map(({ credential }) => credential)
   let known: ReadonlySet<string> | undefined
@@ -46,9 +50,6 @@ export function unreadLineError(bytes: Uint8Array, read: readonly ReadEntry[]): 
 }
 
 /** Returns the error message for a line on which the parser has missed a voter. */
-export function unreadText(line: number): string {
-  return (
-    `line ${line}: other text hides a voter on this line. Keep the voter, on a line of its own, ` +
-    'and remove what does not belong in the file, such as a quotation mark on an earlier line'
-  )
+export function unreadText(line: number): TranslatableMessage {
+  return say.lists.atLine({ line, text: say.codesFile.hidden })
 }

@@ -8,11 +8,11 @@
 import { join } from 'node:path'
 import { compact, flatMapAsync } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
-import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
+import { ok, type Result } from '../../../../core/base/result.ts'
 import { isCredential } from '../../../../core/election/voters/credentials.ts'
 import { pathExists } from '../../../../node/home/home.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { refusal } from '../../base/diagnostics/refusal.ts'
+import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../base/limits.ts'
 import { headingKey, kindOf } from '../../importing/tables/headings.ts'
@@ -43,7 +43,7 @@ export type PrivateCredential = Pick<CredentialHolder, 'name' | 'credential'> &
     readonly namesakeId?: string | undefined
   }
 
-type CredentialsRefusal = CodedError<'credentials-invalid'>
+type CredentialsRefusal = RefusalData<'credentials-invalid'>
 
 /**
  * Reads a table of names and their private or public credentials. An error gives the line number but never

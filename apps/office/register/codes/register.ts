@@ -16,7 +16,7 @@ import {
 } from '../../../../core/election/voters/credentials.ts'
 import type { SealedLine } from '../../../../core/election/voters/seal.ts'
 import { collectAfterLargeCount } from '../../../../node/system/process/garbage-collection.ts'
-import { say } from '../../base/diagnostics/message.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ofFile } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
@@ -91,7 +91,7 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   const known = await cache.read([], async () => ({}), hash('sha256', bytes))
   if (known.register !== undefined) return known.register
 
-  const invalid = (reason: string): Refusal =>
+  const invalid = (reason: TranslatableMessage): Refusal =>
     new Refusal('register-invalid', say.letters.badFile({ file, reason }))
   const text = readTextBytes(bytes)
   const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
@@ -105,7 +105,7 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   if (entries && (isJson || (entries.ok && isEntry(entries.value[0]!)))) {
     const filed = ofFile(file, entries)
     const people = filed.map(({ place, enrolment }) => {
-      if (enrolment === undefined) throw invalid(`${place}: this is not a complete entry`)
+      if (enrolment === undefined) throw invalid(say.codesFile.incomplete({ place }))
       return { name: enrolment.name, credentialOf: () => enrolment.credential }
     })
     const proven: RegisterFile['proven'] = () => (uuid !== '' && filed.every(isEntry) ? { uuid } : undefined)
@@ -123,13 +123,13 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
     if (!cell) return entry
     const history = parseHistory(cell)
     if (history === undefined)
-      throw invalid(`line ${holder.line}: its last cells are damaged; restore the file`)
+      throw invalid(say.lists.atLine({ line: holder.line, text: say.codesFile.damaged }))
     return { ...entry, history }
   }
   const lines = convertHolders(bytes, convert, readList(bytes, {}, text))
-  if (!lines.ok) throw invalid(lines.error.detail)
+  if (!lines.ok) throw invalid(lines.error.words!)
   // Do not put the cell into the error, because it may be a private credential.
-  if (badLine !== undefined) throw invalid(`line ${badLine}: there is no valid credential`)
+  if (badLine !== undefined) throw invalid(say.lists.atLine({ line: badLine, text: say.codesFile.invalid }))
 
   const register = toRegisterFile(lines.value as readonly RegisterEntry[], seal || undefined)
   // With entries or private credentials, the result depends on `uuid`.

@@ -17,8 +17,13 @@ import { defineLight } from './light/commands.ts'
 import { defineLoad } from './load/commands.ts'
 import { defineMail } from './mail/commands.ts'
 import { defineMeeting } from './meeting/commands.ts'
-import { defineConfirmClock } from './operating/clock-command.ts'
-import { defineBackup, defineConfig, defineNode, defineRepair } from './operating/commands.ts'
+import {
+  defineBackup,
+  defineConfig,
+  defineConfirmClock,
+  defineNode,
+  defineRepair,
+} from './operating/commands.ts'
 import { definePages } from './pages/commands.ts'
 import { defineRoll } from './roll/commands.ts'
 import { defineSetup } from './setup/commands.ts'
@@ -95,18 +100,16 @@ export function createProgram(version: string, invoke: Invoke, wanted?: string):
     program.commandsGroup(heading)
     for (const definition of definitions) if (!isKnown || isWanted(definition)) definition[0](program)
   }
-  for (const command of withInner(program).slice(1)) lendExample(command)
+  for (const command of withInner(program).slice(1)) {
+    // A group of commands without an example borrows that of its first command.
+    const first = withInner(command)
+      .flatMap(({ exampleLines }) => exampleLines)
+      .find((line) => line.includes(`${fullName(command)} `))
+    if (command.exampleLines.length === 0 && first !== undefined)
+      command.addHelpText('after', `\nExamples:\n  $ ${first}`)
+  }
   program.commandsGroup('Learn more:').helpCommand('help [command]', 'what a command does, with examples')
   return program
-}
-
-/** Ends the help of a group of commands that has no example with that of its first command. */
-function lendExample(group: Command): void {
-  const first = withInner(group)
-    .flatMap(({ exampleLines }) => exampleLines)
-    .find((line) => line.includes(`${fullName(group)} `))
-  if (group.exampleLines.length === 0 && first !== undefined)
-    group.addHelpText('after', `\nExamples:\n  $ ${first}`)
 }
 
 /** Returns the program with all commands, for readers of their definitions. Its commands cannot run. */

@@ -124,7 +124,16 @@ async function chooseServer(
       const notice = await readDesk(address, network, fetchThroughProxy)
       if (notice.election !== election)
         throw new OfficeError('other-election', `server ${address} is for election ${notice.election}`)
-      requireOpen(notice)
+      const { opensAt, closesAt, contact, time: now = Date.now() } = notice
+      if (now < opensAt)
+        throw new OfficeError('not-enrolling', `enrolment begins on ${localTime(opensAt)}; come back then`)
+      if (now > closesAt) {
+        const help = contact === undefined ? '' : `: ${contact}`
+        throw new OfficeError(
+          'not-enrolling',
+          `enrolment ended on ${localTime(closesAt)}. Ask how else you can vote${help}`,
+        )
+      }
       return { address, notice }
     } catch (error) {
       // Go on to the next enrolment server, so that one failing server cannot keep the voter from enrolling.
@@ -133,18 +142,6 @@ async function chooseServer(
     }
   }
   throw failure
-}
-
-function requireOpen({ opensAt, closesAt, contact, time: now = Date.now() }: DeskNotice): void {
-  if (now < opensAt)
-    throw new OfficeError('not-enrolling', `enrolment begins on ${localTime(opensAt)}; come back then`)
-  if (now > closesAt) {
-    const help = contact === undefined ? '' : `: ${contact}`
-    throw new OfficeError(
-      'not-enrolling',
-      `enrolment ended on ${localTime(closesAt)}. Ask how else you can vote${help}`,
-    )
-  }
 }
 
 /** Makes the credential and writes it to its file. Then writes the enrolment file with the entry to send. */

@@ -55,7 +55,11 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
 
   const server = createServer(async (request, response) => {
     if (request.url !== path) return answer(response, 404, 'text/plain', 'Nothing is here.')
-    if (request.method !== 'POST') return answerWithPage(response)
+    if (request.method !== 'POST') {
+      const pageNonce = randomBytes(16).toString('base64')
+      const policy = `script-src 'nonce-${pageNonce}'; style-src 'nonce-${pageNonce}'; connect-src 'self'`
+      return answer(response, 200, 'text/html', pageText(pageNonce), policy)
+    }
 
     // The browser may close the connection at any time.
     const body = await readAtMost(request, BODY_BYTES_MAX).catch(ignoreError)
@@ -94,12 +98,6 @@ function answer(response: ServerResponse, status: number, type: string, text: st
     'referrer-policy': 'no-referrer',
   })
   response.end(text)
-}
-
-function answerWithPage(response: ServerResponse): void {
-  const nonce = randomBytes(16).toString('base64')
-  const policy = `script-src 'nonce-${nonce}'; style-src 'nonce-${nonce}'; connect-src 'self'`
-  answer(response, 200, 'text/html', pageText(nonce), policy)
 }
 
 const pageText = (nonce: string): string => `<!doctype html>

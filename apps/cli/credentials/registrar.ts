@@ -310,8 +310,6 @@ export async function runForget(
     readonly election?: string
     readonly withoutCorrection?: boolean
     readonly undelivered?: boolean
-    /** Scripts of earlier releases give this option. */
-    readonly keepRegister?: boolean
   },
   context: CommandContext,
 ): Promise<void> {
@@ -324,7 +322,7 @@ export async function runForget(
     await withNetwork(options, context, ({ client }) => requireKeysSent(client, directory))
   }
 
-  const ended = options.keepRegister ? undefined : options.election
+  const ended = options.election
   if (ended === undefined) await requireMotionsFile(directory)
   else
     await withNetwork(options, context, ({ client }) =>

@@ -4,7 +4,6 @@ import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { listText } from '../../../core/base/text.ts'
 import { exportEvidence, forgetEntries } from '../../enrolment/entries/records.ts'
-import type { MergeWarning } from '../../enrolment/evidence/merge.ts'
 import { makeRolls } from '../../enrolment/rolls/letters.ts'
 import type { MadeRolls, MakeRollOptions } from '../../enrolment/rolls/roll.ts'
 import { readSettings } from '../../enrolment/settings.ts'
@@ -42,7 +41,11 @@ export async function runRoll(
     `${enrolled} of ${eligible} voters have enrolled for "${electionName}". ` +
       `Enrolment servers: ${listText(registrars)}.`,
     byLetter !== 0 && `${context.count(byLetter, 'other has', 'others have')} a letter.`,
-    ...faults.map((fault) => `! ${faultText(fault)}`),
+    ...faults.map(({ desk: registrar, detail, people }) => {
+      const who = people.length === 0 ? '' : `: ${people.join(', ')}`
+      const prefix = registrar === undefined ? '' : `${registrar}'s server: `
+      return `! ${prefix}${detail}${who}`
+    }),
     ...(papers ? papersText(made, papers, context) : rollsText(made, context)),
     missing !== undefined && missingText(missing, made, context),
     papers
@@ -79,12 +82,6 @@ function missingText(
         `(credentials ${isExchange ? 'tickets' : 'generate'}), and repeat this command with --letters.`
     : `${file}To send them letters, do this before you publish, and repeat the command with --letters LETTERS:` +
         `\n    ${letters}`
-}
-
-function faultText({ desk: registrar, detail, people }: MergeWarning): string {
-  const who = people.length === 0 ? '' : `: ${people.join(', ')}`
-  const prefix = registrar === undefined ? '' : `${registrar}'s server: `
-  return `${prefix}${detail}${who}`
 }
 
 function rollsText(

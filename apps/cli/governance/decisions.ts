@@ -316,7 +316,11 @@ export function governanceText(state: GovernanceState, home = 'DIR'): string {
     versions,
     ...headed(
       'Decided, and not in force yet:',
-      listComing(state).map((amendment) => indent(comingText(amendment, state))),
+      listComing(state).map((amendment) => {
+        const { measure, decidedAt, awaits } = decidedView(amendment, state)
+        const decided = `${measure}, ${whenText(amendment.measure, state)}; decided at height ${decidedAt}`
+        return indent(joinLines(decided, awaits && indent(awaitsText(awaits, state))))
+      }),
     ),
     ...listConvicted(state).map(({ name, contradictedAt, evidence, convictedAt }) =>
       [
@@ -331,14 +335,6 @@ export function governanceText(state: GovernanceState, home = 'DIR'): string {
     motions.length === 0 ? 'Nothing waits for approvals.' : 'Proposed, and waiting for approvals:',
     ...motions.map((openMotion) => indent(motionText(openMotion, state, home))),
   ].join('\n\n')
-}
-
-function comingText(amendment: Amendment, state: GovernanceState): string {
-  const { measure, decidedAt, awaits } = decidedView(amendment, state)
-  return joinLines(
-    `${measure}, ${whenText(amendment.measure, state)}; decided at height ${decidedAt}`,
-    awaits && indent(awaitsText(awaits, state)),
-  )
 }
 
 /** Describes everything that a validator agrees to when it approves the motion. */

@@ -101,15 +101,13 @@ function listCommands(group: Command, width: number, room: number): readonly str
 
   const textWidth = width - termWidth(rows) - 4
   return drawRows(
-    rows.map(([term, text]) => [term, firstClauses(text, textWidth)]),
+    rows.map(([term, text]) => {
+      // Keep the first clauses that fit, or else the first one.
+      const ends = [...text.matchAll(/(?<!'s)[,;:] | \(|$/g)].map(({ index }) => index)
+      return [term, text.slice(0, ends.findLast((end) => end <= textWidth) ?? ends[0])]
+    }),
     width,
   )
-}
-
-/** Returns the first clauses of a text that fit the width. If none fits, returns the first one. */
-function firstClauses(text: string, width: number): string {
-  const ends = [...text.matchAll(/(?<!'s)[,;:] | \(|$/g)].map(({ index }) => index)
-  return text.slice(0, ends.findLast((end) => end <= width) ?? ends[0])
 }
 
 /** Lists the arguments, the required options, and as many other options as fit, the most needed first. */

@@ -1,4 +1,4 @@
-/** Defines the commands `start`, `status`, `top`, `config`, `backup`, `restore`, `db` and `repair`. */
+/** Defines the commands `start`, `status`, `top`, `config`, `confirm-clock`, `backup`, `restore`, `db` and `repair`. */
 import type { Command } from '../command.ts'
 
 export function defineNode(program: Command): void {
@@ -219,4 +219,21 @@ LevelDB also does this by itself, bit by bit. This command does all of it at onc
 space as the state and the indexes take.`)
     .examples('psephos db compact --home ./home')
     .runs(async () => (await import('./db.ts')).runDbCompact)
+}
+
+export function defineConfirmClock(program: Command): void {
+  program
+    .subcommand(
+      'confirm-clock',
+      "tell a running node that this machine's clock is right",
+      'tell a waiting node that its clock is right',
+    )
+    .home()
+    .yes()
+    .explain(`
+After its start, a node signs nothing while it doubts its clock, and psephos status says why. If the clock is
+wrong, correct it instead: the node then goes on by itself. The confirmation also ends the hold of a jump
+forward. It counts for neither a later jump nor a later start.`)
+    .examples('psephos confirm-clock --home ./town/node-1')
+    .runs(async () => (await import('./confirm-clock.ts')).runConfirmClock)
 }

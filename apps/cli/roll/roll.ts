@@ -139,7 +139,17 @@ export async function runSign(
         paperList: await openPaperList(id, options, context),
       }),
     )
-    if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!)
+    // A person must not sign a reserve without its register. A script may keep it elsewhere, and is warned.
+    const first = plan.rolls[0]!
+    if (
+      !options.publishes &&
+      first.compared !== 'people' &&
+      (await isReserveWithPaper(session.client, first.member))
+    )
+      throw usageError(
+        "without this reserve's register, you cannot strike off its paper voters, who could then count twice. " +
+          'Get it from the maker of the roll, and add --voters FILE --register FILE',
+      )
 
     const isAccepted = plan.rolls.every(({ member }) => member.roll !== undefined)
     const sign: typeof ROLL.sign = async (approved) => {
@@ -179,15 +189,6 @@ function adviseCarry(
   context.say(
     'The copy takes strikes once it has its roll and its key. Then sign those of the earlier paper voters:',
     shell`  psephos roll carry ${elections[0]!} ${files} ${context.given.key} ${context.given.network}`,
-  )
-}
-
-/** Fails if a person signs a reserve without its register. A script may keep it elsewhere, and is warned. */
-async function requireReservesRegister(client: Client, { member, compared }: CheckedRoll): Promise<void> {
-  if (compared === 'people' || !(await isReserveWithPaper(client, member))) return
-  throw usageError(
-    "without this reserve's register, you cannot strike off its paper voters, who could then count twice. " +
-      'Get it from the maker of the roll, and add --voters FILE --register FILE',
   )
 }
 

@@ -57,7 +57,19 @@ export async function runAdmit(
       return context.end({ decided: true, changed: false })
     }
 
-    for (const card of missing) refuseRemoved(card, state)
+    // A script that repeats an admission must not bring back a key that was removed, perhaps after a theft.
+    const amended = state.read.amendments.flatMap(changesIn)
+    for (const card of missing)
+      if (
+        amended.some(
+          ({ office, leaving }) => office === card.office && leaving && toHex(leaving) === card.publicKey,
+        )
+      )
+        throw new OfficeError(
+          'measure-invalid',
+          `the validators have removed this key of "${card.name}"; ask for a new one, or see psephos help governance propose join`,
+        )
+
     const changes = missing.flatMap((card) => {
       orFail(checkAge(card, Date.now()))
       const joining = orFail(buildJoining(card, inPlaceOf, decided))
@@ -123,20 +135,6 @@ async function loadCheckedCards(
     async (typed) => mismatchOf(typed, whole) && mismatchOf(typed, expected),
   )
   return cards
-}
-
-/** A script that repeats an admission must not bring back a key that was removed, perhaps after a theft. */
-function refuseRemoved({ name, office, publicKey }: Card, { read }: GovernanceState): void {
-  const changes = read.amendments.flatMap(changesIn)
-  if (
-    changes.some(
-      (change) => change.office === office && change.leaving && toHex(change.leaving) === publicKey,
-    )
-  )
-    throw new OfficeError(
-      'measure-invalid',
-      `the validators have removed this key of "${name}"; ask for a new one, or see psephos help governance propose join`,
-    )
 }
 
 /** Says when an admission applies. `time` is the time until its height. */

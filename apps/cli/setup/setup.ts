@@ -3,7 +3,8 @@
  * can run again after a wait or a failure.
  */
 
-import { readFile } from 'node:fs/promises'
+import { spawn } from 'node:child_process'
+import { open, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { asResult } from '../../../client/error.ts'
 import { certifiedGenesis } from '../../../client/queries/offices.ts'
@@ -15,7 +16,7 @@ import { PRIVATE_KEY_BYTES } from '../../../core/crypto/signatures.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
 import type { Card, ValidatorCard } from '../../../node/home/card.ts'
 import { cardPath, isHomeWithoutGenesis, readHome, settingsPath } from '../../../node/home/home.ts'
-import { pidPath } from '../../../node/home/service.ts'
+import { logPath, pidPath } from '../../../node/home/service.ts'
 import { formatSettingsYaml, type NodeSettings } from '../../../node/home/settings.ts'
 import { createHome } from '../../../node/keys/files/home-keys.ts'
 import { createDirectoryAtomically } from '../../../node/system/files/durable-folders.ts'
@@ -30,17 +31,17 @@ import { trustOf } from '../../office/network/connection.ts'
 import { pollUntil } from '../../office/network/transactions.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { detachChild } from '../detached.ts'
 import { readCard } from '../founding/genesis.ts'
 import { genesisText } from '../founding/genesis-text.ts'
 import { atTerminal, type OutputPassage, plainText, selectPassages } from '../layout/layout.ts'
 import { LONE_NOTICE_BLOCKS } from '../limits.ts'
 import { withNode } from '../operating/ask-node.ts'
-import { asHomeOwner } from '../operating/owner.ts'
+import { asHomeOwner, findOtherOwner } from '../operating/owner.ts'
 import { taskLines } from '../operating/report-text.ts'
 import { loadTasks } from '../operating/status.ts'
 import { loadNewPassphrase } from '../passphrase.ts'
 import { isListedAt } from '../peer-names.ts'
-import { startInBackground } from './background.ts'
 import { type Drift, findDrift, hasNewSettings, isAnswering } from './changes.ts'
 import { arrangeBackup } from './daily-backup.ts'
 import { buildInvitation } from './invite.ts'
@@ -294,4 +295,31 @@ async function reportState(plan: SetupPlan, context: CommandContext): Promise<vo
   context.include({ tasks })
   const urgent = tasks.filter(({ urgency }) => urgency === 'now')
   context.say('', ...next.runningLines(plan), atTerminal(...next.watchingLines(plan)), ...taskLines(urgent))
+}
+
+/**
+ * Starts the node without systemd, so nothing restarts it, and waits until it is ready. Fails with the node's own
+ * error if it cannot start.
+ */
+async function startInBackground(
+  home: string,
+  passphraseFile: string,
+  [program, ...words]: readonly string[],
+): Promise<void> {
+  const start = [...words, 'start', '--json', '--home', home, '--passphrase-file', passphraseFile]
+  const owner = await findOtherOwner(home)
+  const log = await asHomeOwner(home, () => open(logPath(home), 'a', 0o600))
+  const node = spawn(program!, start, {
+    uid: owner?.uid,
+    gid: owner?.gid,
+    detached: true,
+    stdio: ['ignore', 'pipe', log.fd],
+  })
+  const { ok, error } = (await detachChild(node).finally(() => log.close())) as {
+    ok?: boolean
+    error?: { detail: string }
+  }
+  if (ok) return asHomeOwner(home, () => replaceFile(pidPath(home), `${node.pid}\n`))
+  const reason = error?.detail ?? `see ${logPath(home)}`
+  throw new OfficeError('start-failed', `the node did not start: ${reason}. Then run psephos setup again`)
 }

@@ -2,17 +2,18 @@
  * Collects the parts of a home's support file. It opens no key, passphrase or token, and takes no lock. Each part
  * has a time limit, and a part that fails is only noted as missing.
  */
+
 import type { Profiler } from 'node:inspector'
 import { basename, resolve } from 'node:path'
 import { utf8 } from '../../../core/base/bytes.ts'
-import { mapValues } from '../../../core/base/collections.ts'
-import { compact } from '../../../core/base/lists.ts'
+import { groupBy, indexBy, mapValues } from '../../../core/base/collections.ts'
+import { compact, sortDescending } from '../../../core/base/lists.ts'
 import { jsonFileText, reasonOf } from '../../../core/base/text.ts'
 import { hasErrorCode, ignoreError } from '../../../core/base/unknown.ts'
 import { dataPaths, type PublicHome, readHome, readSettings } from '../../../node/home/home.ts'
 import { isSystemdHome, logPath } from '../../../node/home/service.ts'
 import { applyDefaultSettings } from '../../../node/home/settings.ts'
-import { recorderPaths, type SavedViews } from '../../../node/monitoring/recorder/files.ts'
+import { type CodePlace, recorderPaths, type SavedViews } from '../../../node/monitoring/recorder/files.ts'
 import { readLastSigned } from '../../../storage/last-signed.ts'
 import { readWal } from '../../../storage/wal.ts'
 import { asHomeOwner } from '../operating/owner.ts'
@@ -20,10 +21,9 @@ import { readReport, type StatusReport } from '../operating/report.ts'
 import { reportText } from '../operating/report-text.ts'
 import { consultHome } from '../operating/status.ts'
 import { askRecorder, maxAnswerMs, type NodeContact, readRecorded } from './ask-recorder.ts'
-import { PART_TIMEOUT_MS } from './limits.ts'
+import { MAX_HOT_FUNCTIONS, PART_TIMEOUT_MS } from './limits.ts'
 import { readJournal, readLogFiles } from './logs.ts'
 import { readMachineFacts } from './machine.ts'
-import { describePlace, listHotFunctions } from './profile.ts'
 import { Redactor, selectSettings } from './redact.ts'
 import { type Manifest, NODE_STATES, type PartName } from './support-file.ts'
 
@@ -168,4 +168,31 @@ async function limitTime<T>(work: Promise<T>, limitMs = PART_TIMEOUT_MS): Promis
 
 function fail(reason: string): never {
   throw new Error(reason)
+}
+
+/** Lists the functions with the most samples, each with its share and its caller. */
+function listHotFunctions({ nodes, samples = [] }: Profiler.Profile): readonly string[] {
+  const callers = new Map(
+    nodes.flatMap(({ children = [], callFrame }) => children.map((id) => [id, callFrame] as const)),
+  )
+  const byId = indexBy(nodes, ({ id }) => id)
+  const byPlace = groupBy(samples, (id) => {
+    const caller = callers.get(id)
+    return (
+      describePlace(byId.get(id)!.callFrame) + (caller?.url ? `, called by ${describePlace(caller)}` : '')
+    )
+  })
+  const shares = [...byPlace].map(([name, { length }]) => ({
+    name,
+    percent: (100 * length) / samples.length,
+  }))
+
+  return sortDescending(shares, ({ percent }) => percent)
+    .filter(({ percent }) => percent >= 1)
+    .slice(0, MAX_HOT_FUNCTIONS)
+    .map(({ name, percent }) => `${Math.round(percent)}% ${name}`)
+}
+
+function describePlace({ functionName, url, lineNumber }: CodePlace): string {
+  return (functionName || '(anonymous)') + (url ? ` (${basename(url)}:${lineNumber + 1})` : '')
 }

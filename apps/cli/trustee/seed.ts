@@ -6,11 +6,7 @@ import { shell } from '../../../core/base/shell.ts'
 import type { TrusteeCard } from '../../../node/home/card.ts'
 import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import type { KeyProtection } from '../../../node/keys/files/keystore.ts'
-import {
-  decodeTrusteeBackup,
-  decryptTrusteeBackup,
-  type TrusteeBackup,
-} from '../../../node/keys/files/trustee-backup.ts'
+import { decodeTrusteeBackup, decryptTrusteeBackup } from '../../../node/keys/files/trustee-backup.ts'
 import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
 import { decodeTrusteeRoots, formatMonth } from '../../../node/keys/trustee-months.ts'
 import { OfficeError, ofFile, usageError } from '../../office/base/error.ts'
@@ -142,7 +138,21 @@ export async function runRestore(
   const target = await planRestore(home, backup, genesisFile)
   const trust = genesis === undefined ? undefined : await readTrust(genesis, options.checkpoint)
 
-  await requireOldIsStopped(backup, options, context)
+  // A person must confirm that the old trustee is stopped, because no program can check it.
+  context.warn(
+    'stop the trustee on its old machine for good before it starts here: ' +
+      `two machines with one seed contradict each other (trustee ${backup.name}, ${backup.publicKey})`,
+  )
+  const { terminal } = context
+  if (
+    !options.oldIsStopped &&
+    !(terminal && (await askYesOrNo(terminal, 'Is the old trustee stopped for good?')))
+  )
+    throw new OfficeError(
+      'old-not-stopped',
+      `nothing was restored; stop the old trustee for good, then repeat the command${terminal ? '' : ' with --old-is-stopped'}`,
+    )
+
   const passphrase = await loadPresentPassphrase(
     backupPassphraseFile,
     `the backup ${file}`,
@@ -164,25 +174,6 @@ export async function runRestore(
     ...cardLines(card),
   )
   context.end({ home, network, card, encrypted: protection !== undefined, firstMonth })
-}
-
-/** Asks a person to confirm that the old trustee is stopped, because no program can check it. */
-async function requireOldIsStopped(
-  { name, publicKey }: TrusteeBackup,
-  { oldIsStopped }: RestoreOptions,
-  context: CommandContext,
-): Promise<void> {
-  context.warn(
-    'stop the trustee on its old machine for good before it starts here: ' +
-      `two machines with one seed contradict each other (trustee ${name}, ${publicKey})`,
-  )
-  if (oldIsStopped) return
-  const { terminal } = context
-  if (!(terminal && (await askYesOrNo(terminal, 'Is the old trustee stopped for good?'))))
-    throw new OfficeError(
-      'old-not-stopped',
-      `nothing was restored; stop the old trustee for good, then repeat the command${terminal ? '' : ' with --old-is-stopped'}`,
-    )
 }
 
 /**

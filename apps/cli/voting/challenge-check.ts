@@ -56,7 +56,16 @@ export async function runChallengeCheck(
   const opened = isOnline
     ? await withVoterNetwork(options, context, (connection) => checkOnline(texts, options, connection))
     : texts.map((challenge) => openChallenge(challenge, { trust, commitment }))
-  requireFresh(opened)
+
+  // If two ballots share their randomness, revealing one would reveal the other.
+  for (const [i, challenge] of opened.entries())
+    for (const earlier of opened.slice(0, i))
+      if (shareRandomness(challenge.ballot, earlier.ballot))
+        throw new OfficeError(
+          'device-lies',
+          `${earlier.file} and ${challenge.file} were made with the same randomness, so anybody who ` +
+            'sees one of them can read ballots that the device casts; do not vote with this device',
+        )
 
   for (const challenge of opened) sayChallenge(challenge, context)
   const certifiedAt = minOf(opened, (challenge) => challenge.certifiedAt ?? 0)
@@ -140,21 +149,6 @@ function openChallenge(
     file,
     isOld: trust !== undefined && certifiedAt < checkpointHeadOrGenesis(trust).height,
   }
-}
-
-/**
- * Fails if two ballots were encrypted with the same randomness, because revealing one ballot would then
- * reveal the other.
- */
-function requireFresh(opened: readonly Opened[]): void {
-  for (const [i, challenge] of opened.entries())
-    for (const earlier of opened.slice(0, i))
-      if (shareRandomness(challenge.ballot, earlier.ballot))
-        throw new OfficeError(
-          'device-lies',
-          `${earlier.file} and ${challenge.file} were made with the same randomness, so anybody who ` +
-            'sees one of them can read ballots that the device casts; do not vote with this device',
-        )
 }
 
 function sayChallenge({ file, name, uuid, commitment, choices }: Opened, context: CommandContext): void {

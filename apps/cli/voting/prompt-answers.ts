@@ -18,7 +18,7 @@ import {
 } from '../../../core/election/question-types.ts'
 import { hasPublicBallots, shownAnswers } from '../../../core/election/rules/budget-question.ts'
 import { costOf } from '../../../core/election/rules/money.ts'
-import type { BudgetRule, ElectionRules, QuestionRule } from '../../../core/election/rules/types.ts'
+import type { ElectionRules, QuestionRule } from '../../../core/election/rules/types.ts'
 import type { Question } from '../../../core/election/types.ts'
 import { rulePreview, ruleText, tieLines, withCosts } from '../../office/acts/draft/preview.ts'
 import { OfficeError } from '../../office/base/error.ts'
@@ -98,21 +98,17 @@ export async function promptAnswers(
     const rule = rules?.questions[i]
     const label = questions.length > 1 ? `  ${oneLine(question.question)} ` : 'Your vote:'
     context.show(`${label} ${oneLine(choiceText(question, rule, answers[i]!))}`)
-    if (rule?.kind === 'budget' && rule.ballot?.kind !== 'points')
-      context.show(`    ${sumText(rule, answers[i]!)}`)
+    if (rule?.kind === 'budget' && rule.ballot?.kind !== 'points') {
+      const projects = indexesWhere(answers[i]!.slice(-rule.costs.length), (mark) => mark !== 0)
+      const sum = costOf(rule, projects)
+      const [chosen, budget] = [sum, rule.amount].map((amount) => amountText(amount, rule, ENGLISH_RULES))
+      context.show(`    Your projects cost ${chosen}. The budget is ${budget}.`)
+    }
   }
   if (rules?.questions.some(hasPublicBallots)) context.show(`\n${ENGLISH_RULES.rules.budgets.publicBallots}`)
   if (questions.some((question, i) => isNumbers(question) && !hasPublicBallots(rules?.questions[i])))
     context.show('\nAfter the election, everybody can see each ranking and each grade, without the voter.')
   return answers
-}
-
-/** Says what the chosen projects cost together. */
-function sumText(rule: BudgetRule, choice: TypedChoice): string {
-  const projects = indexesWhere(choice.slice(-rule.costs.length), (mark) => mark !== 0)
-  const sum = costOf(rule, projects)
-  const [chosen, budget] = [sum, rule.amount].map((amount) => amountText(amount, rule, ENGLISH_RULES))
-  return `Your projects cost ${chosen}. The budget is ${budget}.`
 }
 
 /** Shows the possible answers to one question, and prompts until the voter's input is valid. */

@@ -144,7 +144,7 @@ export function findUnusualDates(list: VoterList, rule: PersonRule): readonly nu
   const dates = birthDatesIn(list, rule)
   return dates
     .map(createDateWriter(dates))
-    .flatMap((date, index) => (date === '' || isClaimDate(date) ? [] : [list.lines[index]!]))
+    .flatMap((date, index) => (date === '' || CLAIM_DATE.test(date) ? [] : [list.lines[index]!]))
 }
 
 function birthDatesIn(list: VoterList, { birthdate }: PersonRule): readonly string[] {
@@ -229,10 +229,8 @@ function createDateWriter(dates: readonly string[]): (date: string) => string {
   }
 }
 
-/** Whether a provider can send this date: a year, or a date with 00 for an unknown month or day. */
-function isClaimDate(date: string): boolean {
-  return /^\d{4}(-(0\d|1[0-2])-([0-2]\d|3[01]))?$/.test(date)
-}
+/** The dates that a provider can send: a year, or a date with 00 for an unknown month or day. */
+const CLAIM_DATE = /^\d{4}(-(0\d|1[0-2])-([0-2]\d|3[01]))?$/
 
 /** Returns the names of people in the order of the list of voters. */
 export function namesInListOrder(people: Iterable<IndexedVoter>): readonly string[] {

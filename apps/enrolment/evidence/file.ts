@@ -136,7 +136,9 @@ export async function* readEntries(path: string): AsyncGenerator<StoredEntry> {
     if (previousLine !== undefined) {
       // The last line is the signature, so a line is known to be an entry only when another line follows.
       if (entries > 0) {
-        const stored = parseStoredEntry(path, previousLine)
+        const parsed = parseJson(path, previousLine)
+        if (!isObject(parsed)) throw invalidFileError(path, 'has a line that is no entry')
+        const stored = parsed as unknown as StoredEntry
         if (!readEntry(stored.entry).ok && ++malformed > MALFORMED_LINES_MAX)
           throw invalidFileError(path, `has more than ${MALFORMED_LINES_MAX} lines that are no entries`)
         yield stored
@@ -206,12 +208,6 @@ async function* readLines(path: string): AsyncGenerator<string> {
     throw isFailure(error) ? error : unreadable(path, error)
   }
   if (line !== '') yield line
-}
-
-function parseStoredEntry(path: string, text: string): StoredEntry {
-  const stored = parseJson(path, text)
-  if (!isObject(stored)) throw invalidFileError(path, 'has a line that is no entry')
-  return stored as unknown as StoredEntry
 }
 
 function parseJson(path: string, text: string): unknown {

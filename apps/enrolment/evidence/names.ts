@@ -25,7 +25,12 @@ export function quoted(text: string): string {
  * majority, or two enrolment servers have the same name, the key is added to the name.
  */
 export function withAgreedNames(heads: readonly EvidenceHead[]): readonly EvidenceHead[] {
-  const agreed = heads.map((head) => findAgreedName(head, heads))
+  const agreed = heads.map((subject) => {
+    const statedNames = heads
+      .map((head) => (head === subject ? subject.registrar : head.names[subject.key.registrar]))
+      .filter((name) => name !== undefined)
+    return findMajority(statedNames)
+  })
   const names = heads.map(({ registrar }, i) => quoted(agreed[i] ?? registrar))
   return heads.map((head, i) => {
     const name = names[i]!
@@ -33,13 +38,6 @@ export function withAgreedNames(heads: readonly EvidenceHead[]): readonly Eviden
     const registrar = isClear ? name : `${name} (key ${head.key.registrar.slice(0, KEY_DIGITS)})`
     return { ...head, registrar }
   })
-}
-
-function findAgreedName(subject: EvidenceHead, heads: readonly EvidenceHead[]): string | undefined {
-  const statedNames = heads
-    .map((head) => (head === subject ? subject.registrar : head.names[subject.key.registrar]))
-    .filter((name) => name !== undefined)
-  return findMajority(statedNames)
 }
 
 export function countOf(texts: readonly string[], text: string): number {

@@ -64,20 +64,15 @@ async function chooseNewest<T extends EvidenceFile>(files: readonly T[]): Promis
 async function areContradictory(files: readonly EvidenceFile[]): Promise<boolean> {
   const byTerms = new Map<string, Set<string>>()
   for (const { path, head } of files) {
-    // Hashing also verifies the file's signature, so a forged file cannot exclude or replace an honest one.
-    const entries = await hashEntries(path)
+    // Reading also verifies the file's signature, so a forged file cannot exclude or replace an honest one.
+    const hashes = new Set<string>()
+    for await (const stored of readEntries(path)) {
+      const entry = readEntry(stored.entry)
+      if (entry.ok) hashes.add(hashEntry(entry.value))
+    }
+    // The hash leaves out the entries' metadata, such as the arrival time.
+    const entries = sha256Hex([...hashes].sort().join(''))
     if (isFinal(head)) byTerms.getOrInsert(encodeTerms(head.terms), new Set()).add(entries)
   }
   return byTerms.values().some(({ size }) => size > 1)
-}
-
-/** Hashes the entries of a file, ignoring their metadata, such as the arrival time. */
-async function hashEntries(path: string): Promise<string> {
-  const hashes = new Set<string>()
-  for await (const stored of readEntries(path)) {
-    const entry = readEntry(stored.entry)
-    if (entry.ok) hashes.add(hashEntry(entry.value))
-  }
-
-  return sha256Hex([...hashes].sort().join(''))
 }

@@ -259,15 +259,13 @@ function toProviderDown(cause: unknown): ProviderError {
   )
 }
 
-function isClientRefused(error: unknown): boolean {
-  if (error instanceof oidc.WWWAuthenticateChallengeError) return true
-  return error instanceof oidc.ResponseBodyError && /^(invalid|unauthorized)_client$/.test(error.error)
-}
-
 /** Explains why a code could not be traded for a token. */
 function explainTokenError(error: unknown): ProviderError {
   // A new log-in would not help, so the voter is told that the provider is down.
-  if (isClientRefused(error))
+  const isClientRefused =
+    error instanceof oidc.WWWAuthenticateChallengeError ||
+    (error instanceof oidc.ResponseBodyError && /^(invalid|unauthorized)_client$/.test(error.error))
+  if (isClientRefused)
     return new ProviderError('provider-down', 'voters cannot log in', error, 'client-refused')
 
   if (error instanceof oidc.AuthorizationResponseError) {

@@ -197,7 +197,9 @@ export async function verifyToken(
   const [idToken = '', ...answers] = token.split(TOKEN_SEPARATOR, 3)
   const claims = await keys.verify(idToken)
   if (claims === undefined) return refuseToken('the provider has not signed this token')
-  if (!isAddress(claims.iss, issuer)) return refuseToken('the token is from another provider')
+  // Compare the addresses as URLs, because some providers leave out the final `/`.
+  if (typeof claims.iss !== 'string' || URL.parse(claims.iss)?.href !== issuer)
+    return refuseToken('the token is from another provider')
 
   const audience = [claims.aud].flat()
   const client = audience.length === 1 ? audience[0] : claims.azp
@@ -257,9 +259,4 @@ export function ageError(at: number, now: number): string | undefined {
 
 function refuseToken(detail: string): Result<never, CodedError<'token-invalid'>> {
   return refuse('token-invalid', detail)
-}
-
-/** Compares two addresses as URLs, because some providers leave out the final `/`. */
-function isAddress(text: unknown, href: string): boolean {
-  return typeof text === 'string' && URL.parse(text)?.href === href
 }

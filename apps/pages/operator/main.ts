@@ -43,14 +43,6 @@ function update(parent: Node, content: ElementChild): void {
   for (const old of before.slice(children.length)) old.remove()
 }
 
-/** Waits for the next turn, or until the page becomes visible. */
-function pause(): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, POLL_MS)
-    document.onvisibilitychange = () => resolve()
-  })
-}
-
 async function watch(): Promise<never> {
   let last: NodeSnapshot | undefined
   let isAnswering = true
@@ -69,7 +61,11 @@ async function watch(): Promise<never> {
       show(judgeNoAnswer(error, last?.receivedAt))
     }
     graphs.draw(last, isAnswering)
-    await pause()
+    // Wait for the next turn, or until the page becomes visible.
+    await new Promise<void>((resolve) => {
+      setTimeout(resolve, POLL_MS)
+      document.onvisibilitychange = () => resolve()
+    })
   }
 }
 

@@ -35,15 +35,14 @@ export function createNodes(drawing: Drawing, outer: string = HTML): DomNodes {
   for (const [name, value] of Object.entries(attributes)) created.setAttribute(name, value)
 
   created.append(...createNodes(children, namespace))
-  if (tag === 'details') keepUnfolded(created as HTMLDetailsElement)
+  if (tag === 'details') {
+    // A fold stays open when its screen is drawn again.
+    const fold = created as HTMLDetailsElement
+    fold.open = unfolded.has(fold.textContent)
+    fold.ontoggle = () => (fold.open ? unfolded.add(fold.textContent) : unfolded.delete(fold.textContent))
+  }
   return [created]
 }
 
 /** The texts of the folds that the visitor has opened. */
 const unfolded = new Set<string | null>()
-
-/** Keeps a fold open when its screen is drawn again. */
-function keepUnfolded(fold: HTMLDetailsElement): void {
-  fold.open = unfolded.has(fold.textContent)
-  fold.ontoggle = () => (fold.open ? unfolded.add(fold.textContent) : unfolded.delete(fold.textContent))
-}

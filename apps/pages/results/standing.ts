@@ -36,16 +36,12 @@ function shownIn({ only, votes }: GroupModel): readonly ModelMember[] {
   return only ? [only] : votes
 }
 
-/** Returns the members whose ballots can count, or all if there is none. */
-function liveIn(group: GroupModel): readonly ModelMember[] {
-  const live = shownIn(group).filter((member) => !hasEndedWithoutResult(member))
-  return live.length > 0 ? live : shownIn(group)
-}
-
 /** Names the state of a group. It has several if its members differ. */
 export function listStates({ texts, plans }: ObserverLocale, group: GroupModel): readonly string[] {
   const { only, roster } = group
-  const states = unique(liveIn(group).map(({ record }) => stateText(record, plans)))
+  const live = shownIn(group).filter((member) => !hasEndedWithoutResult(member))
+  const members = live.length > 0 ? live : shownIn(group)
+  const states = unique(members.map(({ record }) => stateText(record, plans)))
   if (only?.isExchange && !hasEndedWithoutResult(only)) return [texts.exchange]
   if (roster === undefined) return states
 

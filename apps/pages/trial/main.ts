@@ -27,14 +27,13 @@ const readDrafts = async (): Promise<TrialFile> => {
   return response.json()
 }
 
-/** Keeps the focus in the clerk's form when the preview shows a new screen. */
-function leaveFocusToForm(): void {
+if (isPreview) {
+  // Keep the focus in the clerk's form when the preview shows a new screen.
   const { focus } = HTMLElement.prototype
   HTMLElement.prototype.focus = function (options) {
     if (document.hasFocus()) focus.call(this, options)
   }
 }
-if (isPreview) leaveFocusToForm()
 
 let file = await readDrafts().catch(ignoreError)
 const drafts = (): TrialFile => file ?? { elections: [], code: '' }

@@ -3,7 +3,7 @@
  * the desk. It encrypts nothing, so a trial never produces a ballot that could be cast.
  */
 
-import type { CastOptions, Choice, Election, PreparedBallot, QuestionDigits } from '../../../client/pages.ts'
+import type { CastOptions, Election, PreparedBallot } from '../../../client/pages.ts'
 import { unwrap } from '../../../core/base/result.ts'
 import { decodeBooklet } from '../../../core/election/files/booklet.ts'
 import { decodePicture } from '../../../core/election/files/picture.ts'
@@ -65,8 +65,16 @@ export function createTrialVoter(file: () => TrialFile, ownBallots: OwnBallots):
     ballotOf,
     lookUp: async (voter) => ({ election: await election(voter.election), status: await ballotOf(voter) }),
     prepare: async ({ election: uuid, answers }) => prepareBallot(uuid, JSON.stringify(answers)),
-    returnCodes: async ({ election: uuid, opening }) =>
-      createSampleDigits(await election(uuid), JSON.parse(opening)),
+    returnCodes: async ({ election: uuid, opening }) => {
+      const { questions } = await election(uuid)
+      const answers = JSON.parse(opening)
+      const shown = linesOf(questions).filter((line) => isShown(line, questions, answers))
+      // The sample letter has 0000 in every line.
+      return questions.map((_, question) => ({
+        question,
+        digits: shown.filter((line) => line.question === question).map(() => '0000'),
+      }))
+    },
     resume: async () => undefined,
     verify: (receipt) => {
       const { election: uuid, tracker, time } = parseReceipt(receipt)
@@ -82,16 +90,6 @@ export function createTrialVoter(file: () => TrialFile, ownBallots: OwnBallots):
  */
 function normaliseCode(code: string): string {
   return code.replaceAll('O', 'o').replace(/[^1-9A-Za-z]/g, '')
-}
-
-/** Returns as many numbers as a voter with these answers sees. The sample letter has 0000 in every line. */
-function createSampleDigits(election: Election, answers: Choice['answers']): readonly QuestionDigits[] {
-  const { questions } = election
-  const shown = linesOf(questions).filter((line) => isShown(line, questions, answers))
-  return questions.map((_, question) => ({
-    question,
-    digits: shown.filter((line) => line.question === question).map(() => '0000'),
-  }))
 }
 
 function prepareBallot(election: string, opening: string): PreparedBallot {

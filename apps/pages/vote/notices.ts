@@ -57,7 +57,10 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
       const { heldUntil, closesAt, awaitsOpening } = election
       const { endedAt, notOpenYet, keepCode } = session.texts()
       const isHeld = election.status === 'on-hold'
-      if (isHeld || (election.status === 'closed' && canReopen(election)))
+      // The office may still move the closing to a later time.
+      const canReopen =
+        election.paper === undefined && election.time < (election.provisions?.closing?.latest ?? 0)
+      if (isHeld || (election.status === 'closed' && canReopen))
         return [
           lead(endedAt({ time: session.time(closesAt) })),
           (!isHeld && session.count?.(election)) ||
@@ -90,11 +93,6 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
       }
     },
   }
-}
-
-/** Whether the office can move the closing of a closed election to a later time. */
-function canReopen({ provisions, paper, time }: Election): boolean {
-  return paper === undefined && time < (provisions?.closing?.latest ?? 0)
 }
 
 /** Returns the time from which the office can still end an election before its closing, if it can. */

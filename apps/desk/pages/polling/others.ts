@@ -148,7 +148,12 @@ export async function takeOver(
   const { voters: checked, contradicting } = checkLines(texts, election.uuid, voters, people, absent)
   if (contradicting.length > 0) refuseFile(t.contradicts({ names: namesText(texts, contradicting) }))
 
-  const source = identifyFile(name, voters)
+  // The id has a hash, because every registrar's file has the same name. White space and control characters are
+  // normalised, so that the id stays the same when it is sent in a form.
+  const plainName = name.replace(/[\s\p{C}]+/gu, ' ')
+  // A shorter hash is unsafe, because another registrar writes the lines and could search for a collision.
+  const source = `${plainName} (${sha256Hex(JSON.stringify(voters)).match(/.{8}/g)!.join(' ')})`.trim()
+
   const refused = refusedIn(await loadPaperFile(election))
   const uuids = uuidsOf(election.versions)
   const lines = indexBy(voters, ({ credential }) => credential)
@@ -164,17 +169,6 @@ export async function takeOver(
 
 function refuseFile(file: string): never {
   refuseForm({ file })
-}
-
-/**
- * Returns an id for an imported file, made of its name and its hash. The name alone is not enough, because
- * every registrar's file has the same name. White space and control characters are normalised, so that the id
- * stays the same when it is sent in a form.
- */
-function identifyFile(name: string, lines: readonly KnownVoter[]): string {
-  const plainName = name.replace(/[\s\p{C}]+/gu, ' ')
-  // A shorter hash is unsafe, because another registrar writes the lines and could search for a collision.
-  return `${plainName} (${sha256Hex(JSON.stringify(lines)).match(/.{8}/g)!.join(' ')})`.trim()
 }
 
 /**

@@ -12,7 +12,7 @@ import { agreedTotals, areSameTotals } from '../../../../core/ledger/paper/paper
 import { applies } from '../../../../core/ledger/protocol-version.ts'
 import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import type { WeightFacts } from '../../../../core/ledger/trustee/held-count.ts'
-import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
@@ -56,20 +56,16 @@ async function fetchStatements(
     if (act.kind !== 'paperTotals' || requests.has(id)) continue
     requests.add(id)
 
-    const { sealed: _, ...totals } = await fetchTotals(client, act, uuid)
+    const transaction = await fetchTransaction(client, act)
+    const isSignature = transaction.kind === 'request' || transaction.kind === 'paperTotals'
+    const signed = isSignature ? signatureIn(transaction, uuid).act : undefined
+    const { sealed: _, ...totals } = (signed?.kind === 'totals' && signed.totals) || refuseAnswer(act)
     // From protocol version 7 on, only agreed totals are public.
     const isAgreed =
       applies('secrecy', read.record) || (agreed !== undefined && areSameTotals(agreed, totals))
     earlier.push({ totals, ...listStrikes(index), isAgreed, isOwn })
   }
   return { earlier, ...listStrikes(acts.length) }
-}
-
-async function fetchTotals(client: Client, listed: HistoryAct, uuid: string): Promise<PaperTotals> {
-  const transaction = await fetchTransaction(client, listed)
-  const isSignature = transaction.kind === 'request' || transaction.kind === 'paperTotals'
-  const act = isSignature ? signatureIn(transaction, uuid).act : undefined
-  return (act?.kind === 'totals' && act.totals) || refuseAnswer(listed)
 }
 
 function refuseAnswer({ height }: HistoryAct): never {

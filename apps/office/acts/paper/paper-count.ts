@@ -1,6 +1,9 @@
 /** The act `TOTALS`: a registrar states the totals of the paper ballots, after the election has closed. */
 
+import { votesText } from '../../../../client/format/votes.ts'
 import { type Member, memberFor } from '../../../../client/group/member.ts'
+import { sumBigInts } from '../../../../core/base/collections.ts'
+import { isLists, isNumbers } from '../../../../core/election/question-types.ts'
 import { faultOfTotals } from '../../../../core/ledger/paper/budget-totals.ts'
 import { agreedTotals, areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { ENVELOPE_KEY_BYTES, hideTotals } from '../../../../core/ledger/paper/totals-envelope.ts'
@@ -16,6 +19,7 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { FOR_PERSON } from '../../base/format/wording.ts'
 import { sheetOf } from '../../counting/paper/paper-figures.ts'
+import { statedScale } from '../../importing/voters/scale.ts'
 import {
   decryptTotals,
   decryptTotalsKeys,
@@ -46,7 +50,6 @@ import type { NamedMembers } from '../strike/standing.ts'
 import type { Act } from '../view.ts'
 import { paperText, paperView } from './paper-text.ts'
 import type { JointTotalsPlan, TotalsPlan } from './totals-plan.ts'
-import { findUnusualShares } from './unusual-shares.ts'
 import { viewTotals } from './view.ts'
 
 const WITHOUT_RANKINGS: Problem = {
@@ -270,4 +273,38 @@ async function hideRequest(
   const hidden = hideTotals(uuid, totals, key, seats, systemRandom)
   const asked = newRequest([{ record, change: hidden }], request.reason, request.expiresAt)[0]!
   return { ...asked, request: { ...asked.request, change: decryptTotals(uuid, hidden, [key]) } }
+}
+
+/** Maximum usual shares of a ballot box. Blank ballots are commoner, because voters skip questions. */
+const MAX_USUAL_SHARES = { invalid: 0.03, blank: 0.1 } as const
+
+/** Maximum number of blank or invalid ballots that is usual in a box of any size. */
+const MAX_USUAL_BALLOTS = 2
+
+/**
+ * Returns a problem for each question with an unusual share of blank or of invalid ballots. A clerk may fill a gap
+ * with invalid ballots, and a shifted list gives blank ones.
+ */
+function findUnusualShares(record: ElectionRecord, totals: PaperTotals): readonly Problem[] {
+  const { ballots, counts, details } = totals
+  const scale = statedScale(record)
+  return record.draft.questions.flatMap((asked, question) => {
+    const row = counts[question] ?? []
+    const hasBlank = !isNumbers(asked) && !isLists(asked) && asked.blank
+    const votes = { invalid: details?.invalid[question] ?? 0n, blank: hasBlank ? (row[0] ?? 0n) : 0n }
+    // Totals without details do not state their weight.
+    const whole = details?.weight ?? (record.roll?.isWeighted ? sumBigInts(row) : BigInt(ballots))
+
+    return (['invalid', 'blank'] as const).flatMap((kind): readonly Problem[] => {
+      const share = Number(votes[kind]) / Number(whole)
+      if (!(share > MAX_USUAL_SHARES[kind] && Math.round(share * ballots) > MAX_USUAL_BALLOTS)) return []
+      const message = say.totals.unusual({
+        question: asked.question,
+        isBlank: kind === 'blank',
+        votes: votesText(votes[kind], scale),
+        whole: votesText(whole, scale),
+      })
+      return [{ code: `many-${kind}`, field: ['counts', question], message, isAdvisory: true }]
+    })
+  })
 }

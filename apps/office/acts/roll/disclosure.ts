@@ -97,15 +97,13 @@ function findExposure(roll: WeighedRoll, isNamed: boolean): Problem | undefined 
   if (exposure === undefined) return undefined
 
   const text = isNamed ? say.papers.about({ name: election.title, text: exposure }) : exposure
-  if (election.roll === undefined && !canAccept(election))
+  // Before protocol version 7, only a release or the closing of a motion can carry an acceptance.
+  const canAccept =
+    applies('secrecy', election.record) || election.terms.release === true || !election.isVotedOn
+  if (election.roll === undefined && !canAccept)
     throw new Refusal('reveals-votes', say.weights.needsDraft({ text }))
   const message = say.weights.needsAcceptance({ text, isStored: applies('secrecy', election.record) })
   return { code: groups.length > 1 ? 'weights' : 'few-voters', message, isAdvisory: true }
-}
-
-/** Before protocol version 7, only a release or the closing of a motion can carry an acceptance. */
-function canAccept(election: Member): boolean {
-  return applies('secrecy', election.record) || election.terms.release === true || !election.isVotedOn
 }
 
 /** Returns the members that published terms name. */

@@ -68,7 +68,12 @@ export async function findPaperVoters(
     const lines = isChosen && (await hasPeople(paths)) ? await readRegister('', paths.register) : []
     const entitled = isChosen ? collect(lines, find) : itemsAt(list, allotted[member.number]!)
     const voters = entitled.filter((voter) => isEnrolled.has(personKey(voter)))
-    if (!hasEndedWithoutResult(record)) requireFit(record, voters, entitled)
+    if (!hasEndedWithoutResult(record)) {
+      const { leastBallots = 1, paper } = provisionsOf(record)
+      if (record.roll === undefined && voters.length < (paper ? 1 : leastBallots))
+        throw new Refusal('roll-too-short', say.choice.few({ name: record.draft.name, count: voters.length }))
+      requireEligible(record, weightsOf(rescale(entitled, statedScale(record))))
+    }
     return voters
   })
 
@@ -77,13 +82,6 @@ export async function findPaperVoters(
   if (choices.length > 0 && odd.length > 0)
     throw new Refusal('register-unfit', say.choice.notOne({ names: quotedNames(odd.map(labelOf)) }))
   return papers
-}
-
-function requireFit(record: ElectionRecord, voters: People, entitled: People): void {
-  const { leastBallots = 1, paper } = provisionsOf(record)
-  if (record.roll === undefined && voters.length < (paper ? 1 : leastBallots))
-    throw new Refusal('roll-too-short', say.choice.few({ name: record.draft.name, count: voters.length }))
-  requireEligible(record, weightsOf(rescale(entitled, statedScale(record))))
 }
 
 async function requireSameSet(

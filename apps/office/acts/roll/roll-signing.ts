@@ -301,7 +301,10 @@ async function checkMemberRoll(
   const makersElection = provisionsOf(record).maker && { client, record, registrar, series: papers?.id }
   if (makersElection) requireMakerFirst(makersElection, roll, input)
   const people = rollOfPeople(roll)
-  requireEnoughVoters(record, people.voters)
+  // An election with paper ballots takes any roll, because its voters on paper need it to open.
+  const { leastBallots = 0, paper } = provisionsOf(record)
+  if (!paper && record.roll === undefined && people.voters < leastBallots)
+    throw new Refusal('roll-too-short', say.ending.fewVoters({ voters: people.voters, least: leastBallots }))
   await requireFitForReturnCodes(client, record)
 
   if (registrar) {
@@ -376,16 +379,6 @@ async function requireTakes(
   const isNew = publishes && !(isKnown && terms.returnCodes && !terms.maker)
   const check = isNew ? checkRollPublication : checkRollSignature
   check({ selected: [member] }, { registrar, genesis: await client.genesis() })
-}
-
-/**
- * Fails if a roll that is not accepted yet has fewer voters than the election's count needs ballots. An election
- * with paper ballots takes any roll, because its voters on paper need it to open.
- */
-function requireEnoughVoters(record: ElectionRecord, voters: number): void {
-  const { leastBallots = 0, paper } = provisionsOf(record)
-  if (!paper && record.roll === undefined && voters < leastBallots)
-    throw new Refusal('roll-too-short', say.ending.fewVoters({ voters, least: leastBallots }))
 }
 
 /** Fails unless the roll follows from the election's exchanges. Returns false if it was compared with none. */

@@ -82,28 +82,29 @@ export async function publishRoll(
   for (let from = 0, sent = 0; from < count; from += BATCH_CHUNKS) {
     const upTo = Math.min(from + BATCH_CHUNKS, count)
     const length = Math.min(upTo + BATCH_CHUNKS, count) - sent
-    if (length > 0)
-      await sendChunks(
-        sender,
-        tabulate(length, (i) => signChunk(sent + i)),
-      )
+    if (length > 0) {
+      const chunks = tabulate(length, (i) => signChunk(sent + i))
+      // An earlier, interrupted run may have sent some of them.
+      const ignoreExisting = ignoring('roll-exists')
+      try {
+        await send(sender, chunks)
+      } catch (error) {
+        ignoreExisting(error)
+        for (const chunk of chunks) await send(sender, [chunk]).catch(ignoreExisting)
+      }
+    }
     sent += length
 
-    const isThere = (record: ElectionRecord): boolean =>
-      countReceivedChunks(record, roll, key.publicKey) >= upTo
+    const isThere = (record: ElectionRecord): boolean => {
+      // Any registrar may have published the whole roll.
+      if (rollStatusOf(record, roll) !== undefined) return true
+      const published = record.rolls.find(
+        (begun) => equalBytes(begun.registrar, key.publicKey) && equalBytes(begun.hash, roll.hash),
+      )
+      return (published?.received ?? 0) >= upTo
+    }
     await awaitElection(sender, uuid, isThere)
     onProgress?.(`roll: chunk ${upTo} of ${count} is final`)
-  }
-}
-
-/** Sends chunks. Ignores the error for a chunk that an earlier, interrupted run has already sent. */
-async function sendChunks(sender: Sender, chunks: readonly Transaction[]): Promise<void> {
-  const ignoreExisting = ignoring('roll-exists')
-  try {
-    await send(sender, chunks)
-  } catch (error) {
-    ignoreExisting(error)
-    for (const chunk of chunks) await send(sender, [chunk]).catch(ignoreExisting)
   }
 }
 
@@ -159,16 +160,4 @@ export function rollStatusOf(record: ElectionRecord, file: RollFile): RollStatus
     provisionsOf(record).maker ? isSameRegister : hasSignedRoll(record, signer, hash, file.spares),
   )
   return signers && { accepted: false, signers }
-}
-
-/**
- * Returns how many chunks of a roll this registrar has already put on the chain. Returns infinity if any
- * registrar has published the whole roll.
- */
-function countReceivedChunks(record: ElectionRecord, roll: RollFile, registrar: Uint8Array): number {
-  if (rollStatusOf(record, roll) !== undefined) return Number.POSITIVE_INFINITY
-  const published = record.rolls.find(
-    (begun) => equalBytes(begun.registrar, registrar) && equalBytes(begun.hash, roll.hash),
-  )
-  return published?.received ?? 0
 }

@@ -76,7 +76,17 @@ export async function comparePapers<Roll extends PaperRoll>(
       if (paths === undefined || hasEndedWithoutResult(record)) continue
       const part = list && { ...list, voters: voters![number]! }
       const paper = await check(record.draft.uuid, paths, inputOf(paths, part)).catch(ofPaper(record))
-      requireSameLines(lines, paper)
+
+      // If a paper's register writes a voter differently, a later strike would miss this paper.
+      const paperLines = mapLines(paper)
+      const odd = paper.people.find(
+        (voter) => paperLines.get(personKey(voter)) !== lines.get(personKey(voter)),
+      )
+      if (odd !== undefined)
+        throw new Refusal(
+          'register-unfit',
+          say.roll.errors.otherSpelling({ paper: paper.member.title, name: labelOf(odd) }),
+        )
       requireSameSpares(all.lines, paper.lines, record)
       rolls.push({
         ...paper,
@@ -115,17 +125,4 @@ export function ofPaper({ draft }: ElectionRecord): (error: unknown) => never {
 function mapLines({ people, registers }: RollComparison): ReadonlyMap<string, string | undefined> {
   const written = new Map(registers.flat().map((line) => [toHex(line.credentialOf()), personKey(line)]))
   return new Map(people.map((voter) => [personKey(voter), written.get(voter.credential)]))
-}
-
-/** Fails if a paper's register writes a voter differently. A later strike would then miss this paper. */
-function requireSameLines(allLines: ReturnType<typeof mapLines>, paper: PaperRoll): void {
-  const paperLines = mapLines(paper)
-  const odd = paper.people.find(
-    (voter) => paperLines.get(personKey(voter)) !== allLines.get(personKey(voter)),
-  )
-  if (odd === undefined) return
-  throw new Refusal(
-    'register-unfit',
-    say.roll.errors.otherSpelling({ paper: paper.member.title, name: labelOf(odd) }),
-  )
 }

@@ -8,18 +8,22 @@ import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy, setOf } from '../../../../core/base/collections.ts'
 import { collect, countWhere, mapAsync, unique } from '../../../../core/base/lists.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { includesBytes } from '../../base/lists.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { fetchCodeGroup, requirePapers } from '../../network/queries/papers.ts'
-import { recordsRead, uuidsOf } from '../../network/queries/records.ts'
+import { fetchExchanges, recordsRead, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { hasAdditions, singleRegister, warnOfUnseen } from '../../register/codes/changes/added.ts'
 import { finderOf, labelOf } from '../../register/codes/compare.ts'
+import { heldExchanges } from '../../register/codes/fixed-registers.ts'
 import {
   createRegisterReader,
   type RegisterEntry,
+  readRegister,
   requireUnbrokenSeal,
 } from '../../register/codes/register.ts'
 import {
@@ -28,8 +32,8 @@ import {
   type RegisterElection,
   type VoterRegister,
 } from '../../register/codes/voter-register.ts'
+import { hashesOf, rollOfRegister } from '../../register/rolls/exchange/groups.ts'
 import { withGroupRegisters } from '../../register/rolls/series/people.ts'
-import { withoutUnusedRegisters } from '../../register/rolls/unused-registers.ts'
 import { firstKey } from '../../register/turnout/double-votes.ts'
 import { joinErrors, type PaperOptions, type PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { readPeople } from '../../register/turnout/registered-list.ts'
@@ -267,4 +271,35 @@ async function fetchWarnings(
         )
     }
   return warnings
+}
+
+/**
+ * Returns `files` without the registers of exchanges that were not held, and warns about each skipped file.
+ * If there is only one file, it is always kept.
+ */
+async function withoutUnusedRegisters(
+  client: Client,
+  uuid: string,
+  files: readonly string[],
+  reporter: Reporter,
+): Promise<readonly string[]> {
+  if (files.length < 2) return files
+  const exchanges = await fetchExchanges(client, uuid)
+  const held = heldExchanges(exchanges)
+  const unused = exchanges.flatMap(({ read: { record } }) => (held.includes(record) ? [] : hashesOf(record)))
+  if (held.length === 0 || unused.length === 0) return files
+
+  const used: string[] = []
+  for (const file of files) {
+    const { entries, hash } = rollOfRegister(await readRegister(uuid, file))
+    let isUsed = !includesBytes(unused, hash)
+    // Keep the register if its first ticket is on the roll of an exchange that took place. Do so even if
+    // the register also matches the roll hash of an unused exchange, because a single registrar can publish
+    // the same tickets as the roll of a reserve exchange.
+    for (const { credential } of entries.slice(0, 1))
+      for (const { draft } of held) isUsed ||= (await client.voter(draft.uuid, credential)).isOnRoll
+    if (isUsed) used.push(file)
+    else reporter.warn(`${file} is skipped, because it is the register of an exchange that was not held.`)
+  }
+  return used
 }

@@ -113,7 +113,13 @@ function drawPaper(
 ): readonly UnbreakableBlock[] {
   const { back, language, isSpare } = content
   const t = textsIn(language.tag).back
-  const label = (text: string): Label => translate(text, paper.translations, language.tag)
+  const texts = paper.translations?.[language.tag] ?? paper.translations?.[language.tag.split('-')[0]!] ?? {}
+  // The check numbers do not cover translations, so the letter also shows the original.
+  const label = (text: string): Label => {
+    const translation = Object.hasOwn(texts, text) ? texts[text]! : text
+    // A longer translation might not fit on one page with its original.
+    return translation === text || widthOf(translation) > MAX_TEXT_BYTES ? [text] : [translation, text]
+  }
   const lines = linesOf(paper.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
 
   const blocks = paper.questions.flatMap((question, index) =>
@@ -158,14 +164,6 @@ function drawQuestion(
     ),
   }
   return [heading, ...rows]
-}
-
-/** Translates a text. The check numbers do not cover translations, so the letter also shows the original. */
-function translate(text: string, translations: Translations = {}, tag: string): Label {
-  const texts = translations[tag] ?? translations[tag.split('-')[0]!] ?? {}
-  const translation = Object.hasOwn(texts, text) ? texts[text]! : text
-  // A longer translation might not fit on one page with its original.
-  return translation === text || widthOf(translation) > MAX_TEXT_BYTES ? [text] : [translation, text]
 }
 
 function labelHtml(label: Label): Html {

@@ -53,7 +53,11 @@ export function courseSection({ acts, blocks, days }: ElectionRecords, locale: R
     const time = times.get(act.height)
     const transaction = act.transaction && html`<br>${code(act.transaction)}`
     const clock = time === undefined ? '' : clockTime(time, zoneOf(locale))
-    return html`<tr>${shortCell(clock)}<td>${drawAct(act, locale)}${transaction}</td>
+    const text = html`<bdi>${lineHtml(actSentence(act, locale.changes))}</bdi>`
+    const { by } = act
+    const sentence =
+      by === undefined ? text : html`<b>${userText(by.name)}</b> (${officeText(by, locale)}) ${text}`
+    return html`<tr>${shortCell(clock)}<td>${sentence}${transaction}</td>
       ${shortCell(t.place({ height: act.height, bound: act.bound ?? 'exact' }))}</tr>`
   })
 
@@ -72,12 +76,6 @@ function daysTable(days: ElectionRecords['days'], locale: ReportLocale): Html {
     return html`<tr><th scope="row">${name}</th><td class="number">${format.number(period.ballots)}</td></tr>`
   })
   return pairsTable(rows, texts.course.days)
-}
-
-function drawAct(act: RecordedAct, locale: ReportLocale): Html {
-  const text = html`<bdi>${lineHtml(actSentence(act, locale.changes))}</bdi>`
-  const { by } = act
-  return by === undefined ? text : html`<b>${userText(by.name)}</b> (${officeText(by, locale)}) ${text}`
 }
 
 export function officeText({ office }: NonNullable<RecordedAct['by']>, locale: ReportLocale): string {

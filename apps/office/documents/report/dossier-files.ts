@@ -280,7 +280,7 @@ async function isTableOf(
         return report
           ? parts
           : [
-              Object.keys(parts).filter((name) => isWorkbook && isUnusualPart(name)),
+              Object.keys(parts).filter((name) => isWorkbook && !USUAL_PART.test(name)),
               listFigures(bytes, isWorkbook, figures),
             ]
       }
@@ -297,11 +297,8 @@ async function unpack(workbook: Uint8Array): Promise<object> {
   return Object.fromEntries(parts)
 }
 
-function isUnusualPart(name: string): boolean {
-  return !/^(?:\[Content_Types\]\.xml|_rels\/\.rels|xl\/(?:_rels\/)?\w+\.xml(?:\.rels)?|xl\/worksheets\/(?:_rels\/)?sheet[12]\.xml(?:\.rels)?)$/.test(
-    name,
-  )
-}
+const USUAL_PART =
+  /^(?:\[Content_Types\]\.xml|_rels\/\.rels|xl\/(?:_rels\/)?\w+\.xml(?:\.rels)?|xl\/worksheets\/(?:_rels\/)?sheet[12]\.xml(?:\.rels)?)$/
 
 /** Returns the lines that have nothing but numbers and the election's own texts. A workbook has them in its last sheet. */
 function listFigures(

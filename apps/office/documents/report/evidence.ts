@@ -26,9 +26,15 @@ export function evidenceSection(content: ReportContent, locale: ReportLocale): H
     subheading(t.whoSigned),
     [drawKeys, drawBlocks, drawLastCertificate].map((draw) => draw(chain.records, locale)),
   ]
+  // These steps also say what an archive alone cannot prove.
+  const fileSteps = [
+    step(t.sameFile, 'sha256sum FILE.bel'),
+    step(t.repeat, 'psephos audit FILE.bel'),
+    step(t.fileAlone, 'psephos verify IDENTIFIER --genesis genesis.json --peer ADDRESS'),
+  ]
   return html`${drawFingerprints(content, t)}${subheading(t.how)}
     ${paragraph(t.story({ hasNetwork: chain !== undefined }))}
-    <ol>${chain === undefined ? drawFileSteps(t) : drawNetworkSteps(content, chain.records, t)}</ol>
+    <ol>${chain === undefined ? fileSteps : drawNetworkSteps(content, chain.records, t)}</ol>
     ${signatures}`
 }
 
@@ -50,18 +56,6 @@ function drawFingerprints({ chain, board }: ReportContent, t: Texts): Html {
 
 /** Draws one step of the instructions, with its command. */
 const step = (text: string, line: string): Html => html`<li>${text} <pre>${code(line)}</pre></li>\n`
-
-/**
- * Lists the steps for verifying a report that was made from an archive alone. The steps also say what an
- * archive cannot prove.
- */
-function drawFileSteps(t: Texts): HtmlPart {
-  return [
-    step(t.sameFile, 'sha256sum FILE.bel'),
-    step(t.repeat, 'psephos audit FILE.bel'),
-    step(t.fileAlone, 'psephos verify IDENTIFIER --genesis genesis.json --peer ADDRESS'),
-  ]
-}
 
 function drawNetworkSteps({ board }: ReportContent, { read }: ElectionRecords, t: Texts): HtmlPart {
   const { draft, result } = read.record

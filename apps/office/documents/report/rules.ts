@@ -14,7 +14,6 @@ import type { ElectionRecords } from '../../../../client/records/types.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { finalityLines } from '../../../../client/verdict/view.ts'
 import { hasFields } from '../../../../core/base/collections.ts'
-import type { TrusteeKind } from '../../../../core/election/types.ts'
 import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import type { Office } from '../../../../core/ledger/state/measure.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
@@ -88,7 +87,13 @@ function archiveRows(
   const t = locale.texts.rules
   const { election, trustees } = facts
   const { administrator, credentialAuthority } = election ?? {}
-  const [first = '', ...others] = trustees?.map((trustee) => kindText(trustee, locale)) ?? []
+  const [first = '', ...others] =
+    trustees?.map((trustee) => {
+      if (trustee.kind === 'single') return t.single
+      const { threshold, verificationKeys } = trustee.parameters
+      const all = verificationKeys.length
+      return all === 1 ? t.single : t.any({ needed: threshold, all })
+    }) ?? []
   return [
     administrator && row(t.administrator, userText(administrator)),
     credentialAuthority && row(t.authority, userText(credentialAuthority)),
@@ -98,13 +103,6 @@ function archiveRows(
         others.reduce((first, second) => t.both({ first, second }), first),
       ),
   ]
-}
-
-function kindText(trustee: TrusteeKind, { texts }: ReportLocale): string {
-  if (trustee.kind === 'single') return texts.rules.single
-  const { threshold, verificationKeys } = trustee.parameters
-  const all = verificationKeys.length
-  return all === 1 ? texts.rules.single : texts.rules.any({ needed: threshold, all })
 }
 
 /** States when and on which network the election takes place, for the report's first page. */

@@ -69,7 +69,11 @@ export async function collectRoll(
   const linkOf = linksFor(options)
   const { voters, lines, isWeighted } = list
 
-  const { accepted, faults, named, matches } = judgeEntries(options, list, await loadEntries(files), reporter)
+  const filed: FiledEntry[] = []
+  for (const file of files)
+    for (const entry of await readBytesAs(file, ENROLMENTS_BYTES_MAX, readEnrolments))
+      filed.push({ ...entry, file })
+  const { accepted, faults, named, matches } = judgeEntries(options, list, filed, reporter)
   for (const [i, voter] of voters.entries())
     if (choice === undefined && !named.has(voter))
       faults.push(
@@ -79,14 +83,10 @@ export async function collectRoll(
       )
   if (faults.length > 0) return { faults }
 
-  const enrolled = [...accepted].map(
-    ([
-      { weight },
-      {
-        enrolment: { credential },
-      },
-    ]) => ({ credential, weight }),
-  )
+  const enrolled = [...accepted].map(([{ weight }, { enrolment }]) => ({
+    credential: enrolment.credential,
+    weight,
+  }))
   const issuedTo = choice === 'issue' ? without(voters, accepted) : []
   const made = await issueWithProgress(uuid, issuedTo, reporter)
   const entries = [...enrolled, ...entriesOf(issuedTo, made)]
@@ -117,14 +117,6 @@ export async function collectRoll(
 
 interface FiledEntry extends EnrolmentEntry {
   readonly file: string
-}
-
-async function loadEntries(files: readonly string[]): Promise<readonly FiledEntry[]> {
-  const entries: FiledEntry[] = []
-  for (const file of files)
-    for (const entry of await readBytesAs(file, ENROLMENTS_BYTES_MAX, readEnrolments))
-      entries.push({ ...entry, file })
-  return entries
 }
 
 interface Accepted {

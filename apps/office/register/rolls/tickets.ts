@@ -19,7 +19,6 @@ import { countDistinct } from '../../../../core/base/lists.ts'
 import { jsonFileText, listText } from '../../../../core/base/text.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/exchange/exchange.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
-import type { RollEntry } from '../../../../core/election/types.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { interrupted, OfficeError, usageError } from '../../base/error.ts'
 import { readText, writeNewFile } from '../../base/files/read-write.ts'
@@ -102,13 +101,18 @@ export async function generateTickets(
 
   const made: ExchangeLetters[] = []
   const open = withRoom(exchanges, options.skip ?? [])
-  const dealt = table.voters.map(({ weight }) => drawExchange(open, weight))
+  const dealt = table.voters.map(({ weight }) => {
+    // Each voter gets a random exchange among those with the voter's weight.
+    const alike = open.filter((candidate) => candidate.weight === weight)
+    if (alike.length === 0) throw usageError(`no exchange is left for voters with weight ${weight}`)
+    return alike[randomInt(alike.length)]!
+  })
   for (const exchange of open) {
     const voters = table.voters.filter((_, i) => dealt[i] === exchange)
     if (voters.length === 0) continue
 
     const reserve = exchanges.find((candidate) => isReserveOf({ ...candidate, election }, exchange))
-    const { uuid: first, group, groups } = exchange
+    const { uuid: first, group, groups, opensAt, closesAt } = exchange
     // A ticket must belong to the exchange's group, and to the same group in the reserve.
     const among = groups > 1 ? { group, groups, reserve: reserve?.uuid } : undefined
     const issued = await issueWithProgress(first, voters, reporter, { kind: 'tickets', among }).catch(
@@ -125,10 +129,20 @@ export async function generateTickets(
       inReserve,
     })
 
-    const writeTicketRoll = (uuid: string, tickets: NewCredentials): Promise<string> =>
-      writeRoll(join(out, uuid), ticketsOf(tickets), false, BigInt(shown.weightScale))
+    const writeTicketRoll = (uuid: string, tickets: NewCredentials): Promise<string> => {
+      // Tickets have weight 1. The exchange's weight is applied later, to the credentials that voters hand in.
+      const entries = tickets.credentials.map((_, i) => ({
+        credential: pointAt(tickets.points, i),
+        weight: 1n,
+      }))
+      return writeRoll(join(out, uuid), entries, false, BigInt(shown.weightScale))
+    }
     const draft = join(directory, 'exchange.json')
-    await writeNewFile(draft, draftText(shown, exchange), 0o644)
+    // The file carries the election's name, because voters do not know that of the exchange.
+    const { name, timeZone, organiser } = shown
+    const questions = [exchangeQuestion({ ...exchange, election })]
+    const text = jsonFileText({ uuid: first, name, questions, opensAt, closesAt, timeZone, organiser })
+    await writeNewFile(draft, text, 0o644)
     made.push({
       election: first,
       voters: voters.length,
@@ -161,31 +175,6 @@ function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readon
     ({ isReserve, weight, group }) =>
       !isReserve && !full.some((candidate) => candidate.weight === weight && candidate.group === group),
   )
-}
-
-/** Picks a random exchange among those with the given weight. */
-function drawExchange(exchanges: readonly Listed[], weight: bigint): Listed {
-  const alike = exchanges.filter((candidate) => candidate.weight === weight)
-  if (alike.length === 0) throw usageError(`no exchange is left for voters with weight ${weight}`)
-  return alike[randomInt(alike.length)]!
-}
-
-/**
- * Returns the content of an exchange's `exchange.json`. The file carries the election's name rather than the
- * exchange's, because that is the name that voters know.
- */
-function draftText({ name, election, timeZone, organiser }: z.infer<typeof FILE>, exchange: Listed): string {
-  const { uuid, opensAt, closesAt } = exchange
-  const questions = [exchangeQuestion({ ...exchange, election })]
-  return jsonFileText({ uuid, name, questions, opensAt, closesAt, timeZone, organiser })
-}
-
-/**
- * Returns the entries for an exchange's roll, all with weight 1. The exchange's weight is applied later, to
- * the credentials that voters hand in.
- */
-function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
-  return tickets.credentials.map((_, i) => ({ credential: pointAt(tickets.points, i), weight: 1n }))
 }
 
 /**

@@ -40,7 +40,11 @@ export function matchColumns(
 ): VoterListLayout {
   const { layout } = list
   const { headings, roles, rows, mapping } = layout
-  if (isDeskFile(layout)) return { ...layout, matches: headings.map(() => 'identifies') }
+  // A desk's list has only paper voters, and its other columns are for psephos.
+  const credentialAt = headings.indexOf('credential')
+  const isDeskFile =
+    headings.includes('about') && rows.some(({ cells }) => isCredential(cells[credentialAt] ?? ''))
+  if (isDeskFile) return { ...layout, matches: headings.map(() => 'identifies') }
 
   const rowsAt = indexBy(rows, (row) => row.number)
   const matched = matchPaperList(list, electorate, options).flatMap((row) =>
@@ -63,12 +67,6 @@ export function matchColumns(
     return ADDRESS_ROLES.some((role) => roles[role]?.includes(column)) ? 'identifies' : 'repeats'
   })
   return { ...layout, matches }
-}
-
-/** Whether a desk has written the list. It then has only paper voters, and its other columns are for psephos. */
-function isDeskFile({ headings, rows }: VoterListLayout): boolean {
-  const column = headings.indexOf('credential')
-  return headings.includes('about') && rows.some(({ cells }) => isCredential(cells[column] ?? ''))
 }
 
 function isCredential(cell: string): boolean {

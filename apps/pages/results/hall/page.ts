@@ -90,7 +90,14 @@ export async function showHall({ words: locale, frame, network, id, isShown }: H
       innerHeight,
     ].join()
     if (signature !== drawn && isShown()) frame.redraw()
-    if (signature !== drawn || isTooTall()) fitToWindow()
+    if (signature !== drawn || isTooTall()) {
+      // Make the type smaller until a long motion fits, because a projector's picture cannot be scrolled.
+      const hall = document.querySelector<HTMLElement>('.hall')
+      for (const scale of [1, 0.9, 0.8, 0.7, 0.6, 0.5]) {
+        hall?.style.setProperty('--scale', `${scale}`)
+        if (!isTooTall()) break
+      }
+    }
     drawn = signature
   }
 
@@ -129,15 +136,6 @@ function hasNews({ roster, motions, uuids }: MeetingProceedings, watch: Election
 /** Whether news can still come. After a meeting the network rests, so an old block is no cause for alarm. */
 function isRunning({ roster, motions }: MeetingProceedings): boolean {
   return [roster, ...motions].some(({ record }) => !hasEnded(record))
-}
-
-/** Makes the type smaller until a long motion fits, because a projector's picture cannot be scrolled. */
-function fitToWindow(): void {
-  const hall = document.querySelector<HTMLElement>('.hall')
-  for (const scale of [1, 0.9, 0.8, 0.7, 0.6, 0.5]) {
-    hall?.style.setProperty('--scale', `${scale}`)
-    if (!isTooTall()) return
-  }
 }
 
 function isTooTall(): boolean {

@@ -17,7 +17,7 @@ import {
   ballotCount,
 } from '../../../../core/election/audit/work.ts'
 import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/limits.ts'
-import type { ExtraFiles, RecountRequest, RecountResult, WorkerMessage } from './worker-messages.ts'
+import type { ExtraFiles, RecountRequest, WorkerMessage } from './worker-messages.ts'
 
 /**
  * Maximum size of an archive that the first worker loads entirely into memory. Loading it all saves time,
@@ -59,10 +59,18 @@ export async function handleRequest(request: RecountRequest): Promise<void> {
     const work = { ...request.work, archive: sourceOfBlob(request.archive, BALLOTS_BYTES) }
     examine = createExaminer(work, undefined, openHints(request.hints))
     send({ kind: 'ready' })
-  } else if (request.kind === 'examine')
-    send({ kind: 'seen', seen: examineBallots(request.from, request.to) })
-  else if (request.kind === 'take') for (const seen of request.seen) audit?.take(seen)
-  else send({ kind: 'report', recounted: finishRecount() })
+  } else if (request.kind === 'examine') {
+    assert(examine !== undefined, 'a worker gets the archive before ballots')
+    const findings: ExaminedBallots[] = []
+    for (let next = request.from; next < request.to; next += ballotsAtOnce)
+      findings.push(examine(next, Math.min(next + ballotsAtOnce, request.to)))
+    send({ kind: 'seen', seen: findings })
+  } else if (request.kind === 'take') for (const seen of request.seen) audit?.take(seen)
+  else {
+    assert(audit !== undefined, 'the first worker has opened the archive')
+    const { head } = audit
+    send({ kind: 'report', recounted: { report: audit.report(), ...(head && { head }) } })
+  }
 }
 
 /**
@@ -98,20 +106,6 @@ function open(blob: Blob, { hints, proofs, companion }: ExtraFiles): void {
 
 function send(message: WorkerMessage): void {
   postMessage(message)
-}
-
-function examineBallots(from: number, to: number): readonly ExaminedBallots[] {
-  assert(examine !== undefined, 'a worker gets the archive before ballots')
-  const findings: ExaminedBallots[] = []
-  for (let next = from; next < to; next += ballotsAtOnce)
-    findings.push(examine(next, Math.min(next + ballotsAtOnce, to)))
-  return findings
-}
-
-function finishRecount(): RecountResult {
-  assert(audit !== undefined, 'the first worker has opened the archive')
-  const { head } = audit
-  return { report: audit.report(), ...(head && { head }) }
 }
 
 function sourceOfBlob(blob: Blob, aheadBytes: number): ByteSource {

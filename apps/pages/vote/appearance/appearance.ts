@@ -2,15 +2,18 @@
  * Shows voters an election's organiser, pictures, statements, documents and random order. The page loads this
  * folder only if an election has one of them.
  */
+
 import { shownOrder } from '../../../../client/drawing/order.ts'
 import type { Election } from '../../../../client/pages.ts'
+import type { QuestionAppearance } from '../../../../core/election/rules/appearance.ts'
 import { loadTexts, TEXTS, type Texts } from '../../../locales/compiled/vote-appearance.ts'
-import { styled } from '../../parts/element.ts'
+import { button, styled, userText } from '../../parts/element.ts'
+import { fileName, saveFile } from '../../parts/files.ts'
 import { createLetterhead } from '../../parts/letterhead.ts'
 import { electionOf, type ShownAppearance, type VoterSession, type VotersClient } from '../session.ts'
 import { AwaitedBooklet } from './booklet.ts'
-import { drawDocumentOffer } from './document.ts'
 import { drawBookletLine, type ProfiledQuestion, withProfile } from './profiles.ts'
+import { createStateLine } from './state-line.ts'
 
 const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
 
@@ -75,4 +78,30 @@ export async function loadAppearance(session: VoterSession, voter: VotersClient)
       return profiled === undefined ? row : withProfile(profiled, answer, row)
     },
   }
+}
+
+/**
+ * Draws the button for a document. The page only saves it, so that nothing in it runs with the page's rights.
+ * `load` fetches and checks it, and gives undefined if it was removed.
+ */
+function drawDocumentOffer(
+  { name, file }: NonNullable<QuestionAppearance['document']>,
+  load: () => Promise<Uint8Array | undefined>,
+  texts: Texts,
+): HTMLElement {
+  const { line, show } = createStateLine(texts.document)
+  const save = async (): Promise<void> => {
+    show('loading')
+    const bytes = await load().catch(() => null)
+    show(bytes ? 'offered' : bytes === null ? 'failed' : 'removed')
+    if (bytes) saveFile(fileName(name, '.pdf'), bytes.slice())
+  }
+  show('offered')
+
+  const saveButton = button(texts.download({ size: Math.ceil(file.bytes / 1000) }), save, {
+    id: 'document',
+    class: 'plain',
+  })
+  saveButton.prepend(userText(name), ' ')
+  return styled('div', 'document', saveButton, line)
 }

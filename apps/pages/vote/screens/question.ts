@@ -63,8 +63,13 @@ export function drawQuestion(session: VoterSession, step: QuestionStep, isRefuse
     blank && [styled('p', 'or', texts.or), drawRow(context, BLANK, span(texts.blank))],
   )
 
+  const goOn = (): void => {
+    const isLast = place + 1 === electionOf(session).questions.length
+    if (findMistake(context)) session.frame.show(() => drawQuestion(session, step, true))
+    else session.go(step.isChange || isLast ? { name: 'check' } : { name: 'question', place: place + 1 })
+  }
   const fields = form(
-    () => goOn(context),
+    goOn,
     fieldset,
     kind?.below?.(context),
     kind?.actions?.() ?? [
@@ -188,12 +193,4 @@ function findMistake({ session, question, kind, order, choice }: ShownQuestion):
   const { tooFew, tooMany } = session.texts()
   const text = excess.kind === 'too-few' ? tooFew({ min }) : tooMany({ max, chosen: excess.chosen })
   return kind?.mistake?.(order, choice()) ?? { text, field: idOf(order[0]!) }
-}
-
-function goOn(context: ShownQuestion): void {
-  const { session, step } = context
-
-  const isLast = step.place + 1 === electionOf(session).questions.length
-  if (findMistake(context)) session.frame.show(() => drawQuestion(session, step, true))
-  else session.go(step.isChange || isLast ? { name: 'check' } : { name: 'question', place: step.place + 1 })
 }

@@ -3,7 +3,7 @@
  * meeting motion by motion. An overview replaces the screen with the receipt. The page loads this folder only
  * for a series.
  */
-import type { Election, ListedElection, OwnPaper } from '../../../../client/pages.ts'
+import type { Election, ListedElection } from '../../../../client/pages.ts'
 import { ignoreError } from '../../../../core/base/unknown.ts'
 import {
   type ElectionStatus,
@@ -168,7 +168,12 @@ async function admit(
 
   const progress: VoterProgress = { ...createProgress(code), ...lookedUp, forms }
   context.progress = progress
-  const hasNews = papers.some((paper) => isNews(context, paper, wanted !== undefined))
+  // The voter must see news before any question. If papers are wanted, the voter's own ballots are no news.
+  const hasNews = papers.some((paper) => {
+    const { tracker, isOnRoll, isStruckOff } = paper.status
+    if (!isOnRoll || isStruckOff || isPending(context, paper)) return true
+    return tracker !== undefined && !(wanted !== undefined && ownCounts(context, paper))
+  })
   // A voter with a key on this device skips the screen for the code.
   const isStarting = ['code', 'start'].includes(session.step.name) || wanted !== undefined
   if (isStarting && !hasNews && papers.some(wanted ?? isDue)) {
@@ -181,13 +186,6 @@ async function admit(
   else if (!papers.some(canVote)) forgetCode(context, progress)
   session.go({ name: 'done' })
   return undefined
-}
-
-/** Whether the voter must see a paper's status before any question. `knowsOwn` excepts own ballots. */
-function isNews(context: SeriesContext, paper: OwnPaper, knowsOwn: boolean): boolean {
-  const { tracker, isOnRoll, isStruckOff } = paper.status
-  if (!isOnRoll || isStruckOff || isPending(context, paper)) return true
-  return tracker !== undefined && !(knowsOwn && ownCounts(context, paper))
 }
 
 /** The statuses that can speak for a series. The first leaves voters the most to do or to wait for. */

@@ -24,7 +24,11 @@ export async function follow(
     if (isNew) refresh(context, progress)
   }
   const onChange = (motions: readonly OwnPaper[]): void => {
-    progress.papers = motions.map((motion) => withArrival(motion, progress))
+    progress.papers = motions.map((motion) => {
+      // Keep the status of a ballot that has arrived since the client read the motion.
+      const known = progress.papers?.find(({ election }) => election.uuid === motion.election.uuid)?.status
+      return known !== undefined && known.time > motion.status.time ? { ...motion, status: known } : motion
+    })
     progress.trouble = undefined
     for (const motion of motions) void addVerdict(context, progress, motion, verdicts)
 
@@ -47,12 +51,6 @@ export async function follow(
   if (signal.aborted) return
   forgetCode(context, progress)
   refresh(context, progress)
-}
-
-/** Keeps the status of a ballot that has arrived since the client read the motion. */
-function withArrival(motion: OwnPaper, { papers }: VoterProgress): OwnPaper {
-  const known = papers?.find(({ election }) => election.uuid === motion.election.uuid)?.status
-  return known !== undefined && known.time > motion.status.time ? { ...motion, status: known } : motion
 }
 
 /** Leaves a motion that has closed and goes to one that has opened, but never while a ballot is being sent. */

@@ -53,7 +53,17 @@ export async function requireExchanged(
   requireUndividedReserves(election.record, heldExchanges(exchanges))
 
   const expected = await exchangedRoll(client, uuid, exchanges, options, reporter)
-  showExchanges(expected, reporter)
+  for (const { uuid: exchange, weight, tickets, ballots } of expected.exchanges) {
+    reportFact(
+      reporter,
+      `exchange ${exchange}, weight ${weight}: ${count(tickets, 'ticket')}, ${count(ballots, 'ballot')}`,
+    )
+    if (ballots < tickets)
+      warn(
+        reporter,
+        say.notExchanged({ missing: tickets - ballots, tickets, weight: String(weight), exchange }),
+      )
+  }
   if (equalBytes(rollHash(expected), roll.hash)) return true
 
   const textOf = ({ credential, weight }: ExchangedRoll['entries'][number]): string =>
@@ -128,21 +138,6 @@ export async function requireReserveNeeded(client: Client, { draft, roll }: Elec
   if (hasEndedWithoutResult(first?.read.record)) return
 
   throw new Refusal('not-confirmed', say.exchanges.reserveUnneeded({ exchange: draft.uuid }))
-}
-
-/** Shows how many tickets and ballots each exchange has. Warns if some tickets were not exchanged. */
-function showExchanges({ exchanges }: ExchangedRoll, reporter: Reporter): void {
-  for (const { uuid, weight, tickets, ballots } of exchanges) {
-    reportFact(
-      reporter,
-      `exchange ${uuid}, weight ${weight}: ${count(tickets, 'ticket')}, ${count(ballots, 'ballot')}`,
-    )
-    if (ballots < tickets)
-      warn(
-        reporter,
-        say.notExchanged({ missing: tickets - ballots, tickets, weight: String(weight), exchange: uuid }),
-      )
-  }
 }
 
 /**

@@ -1,24 +1,17 @@
 /**
- * Checks and prints the node addresses in a measure (a change to the network that a validator proposes). The
+ * Checks the node addresses in a measure (a change to the network that a validator proposes). The
  * ledger checks only that an address consists of allowed characters, so each validator must check for itself
  * that the address is usable.
  */
 
 import { equalBytes } from '../../../core/base/bytes.ts'
-import { collect, includesAny } from '../../../core/base/lists.ts'
+import { includesAny } from '../../../core/base/lists.ts'
 import type { Measure } from '../../../core/ledger/state/measure.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
 import { multiaddrToPageUrl } from '../../../network/page-addresses.ts'
 import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/peers/addresses.ts'
 import { OfficeError } from '../../office/base/error.ts'
 import { changesIn } from './decisions.ts'
-
-/** Returns one line for each address in a measure. */
-export function addressLines(measure: Measure): readonly string[] {
-  return collect(changesIn({ measure }), ({ joining }) =>
-    joining?.addresses.map((address) => `address of ${joining.name}: ${address}`),
-  )
-}
 
 /** Finds an address that nodes cannot use. Any address but the first may be that of the web pages. */
 export function findUnusableAddress(addresses: readonly string[]): string | undefined {

@@ -11,6 +11,7 @@ import type { CertifiedGenesis, CertifiedGovernance } from '../../../client/type
 import { unreachable } from '../../../core/base/assert.ts'
 import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { groupBy } from '../../../core/base/collections.ts'
+import { collect } from '../../../core/base/lists.ts'
 import { maxFaulty, quorum } from '../../../core/base/quorum.ts'
 import { lastArgument, shell } from '../../../core/base/shell.ts'
 import { durationText, listText } from '../../../core/base/text.ts'
@@ -45,7 +46,6 @@ import { includesBytes, joinLines } from '../../office/base/lists.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
 import { nameOf } from '../../office/network/party-names.ts'
 import { headed } from '../wording.ts'
-import { addressLines } from './addresses.ts'
 
 export interface GovernanceState {
   readonly read: CertifiedGovernance
@@ -67,6 +67,13 @@ export async function readGovernanceState({ client, trust }: NetworkConnection):
 /** Returns who joins and leaves by a motion or a decision. */
 export function changesIn({ measure }: { readonly measure: Measure }): readonly OfficeChange[] {
   return measure.kind === 'offices' ? measure.changes : []
+}
+
+/** Returns one line for each address in a measure. */
+export function addressLines(measure: Measure): readonly string[] {
+  return collect(changesIn({ measure }), ({ joining }) =>
+    joining?.addresses.map((address) => `address of ${joining.name}: ${address}`),
+  )
 }
 
 /** Says how long a quiet network takes for so many blocks. */

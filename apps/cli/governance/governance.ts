@@ -23,8 +23,9 @@ import { requireYes } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { canPrompt } from '../setup/prompts.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
-import { addressLines, requireUsableAddresses } from './addresses.ts'
+import { requireUsableAddresses } from './addresses.ts'
 import {
+  addressLines,
   blocksText,
   changesIn,
   governanceJson,

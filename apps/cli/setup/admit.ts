@@ -23,8 +23,14 @@ import { checkAge } from '../../office/founding/founding.ts'
 import { decodeReply, fingerprintOfCards } from '../../office/founding/reply.ts'
 import { requireCurrentNetwork } from '../../office/network/require-version.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
-import { addressLines, requireUsableAddresses } from '../governance/addresses.ts'
-import { blocksText, changesIn, type GovernanceState, hasJoined } from '../governance/decisions.ts'
+import { requireUsableAddresses } from '../governance/addresses.ts'
+import {
+  addressLines,
+  blocksText,
+  changesIn,
+  type GovernanceState,
+  hasJoined,
+} from '../governance/decisions.ts'
 import type { DecideOptions } from '../governance/effects.ts'
 import { sendMotion, withValidator } from '../governance/governance.ts'
 import { findLeader, hasApproved } from '../governance/pursue.ts'

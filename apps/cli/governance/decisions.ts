@@ -40,11 +40,14 @@ import {
 } from '../../../core/ledger/state/measure.ts'
 import type { Genesis, Parameters } from '../../../core/ledger/types.ts'
 import type { Card } from '../../../node/home/card.ts'
+import type { Home } from '../../../node/keys/files/home-keys.ts'
 import { localTime } from '../../office/base/format/local-time.ts'
 import { indent, oneLine } from '../../office/base/format/text.ts'
 import { includesBytes, joinLines } from '../../office/base/lists.ts'
-import type { NetworkConnection } from '../../office/network/connection.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { nameOf } from '../../office/network/party-names.ts'
+import type { SigningKey } from '../../office/network/session.ts'
+import type { CommandContext } from '../context.ts'
 import { headed } from '../wording.ts'
 
 export interface GovernanceState {
@@ -62,6 +65,23 @@ export async function readGovernanceState({ client, trust }: NetworkConnection):
   const network = { genesis: trust.genesis, inside: { amendments: read.amendments } }
   const genesis = certifiedGenesis(trust.genesis, read)
   return { read, genesis, convictions, network, decided: genesis.at(Number.POSITIVE_INFINITY) }
+}
+
+export interface DecideOptions extends ConnectionOptions {
+  readonly timeout: number
+  /** The command with which the other validators approve, if it is not `governance approve`. */
+  readonly approval?: string
+}
+
+/** A command that acts with the key of a seated validator. */
+export interface ValidatorSession {
+  readonly connection: NetworkConnection
+  readonly validator: SigningKey
+  /** The state that the operator sees. */
+  readonly state: GovernanceState
+  readonly home: Home
+  readonly options: DecideOptions
+  readonly context: CommandContext
 }
 
 /** Returns who joins and leaves by a motion or a decision. */

@@ -12,7 +12,7 @@ import { checkedReason } from '../../office/acts/requests/requests.ts'
 import { usageError } from '../../office/base/error.ts'
 import type { CommandContext } from '../context.ts'
 import { type HoldOptions, signHold } from '../election/disposal.ts'
-import type { DecideOptions } from './effects.ts'
+import type { DecideOptions } from './decisions.ts'
 import { withValidator } from './governance.ts'
 import { type ProposeOptions, proposeAs } from './propose.ts'
 

@@ -3,33 +3,12 @@
 import { shell } from '../../../core/base/shell.ts'
 import { checkOfficeLead } from '../../../core/ledger/governance/measure-rules.ts'
 import type { Measure } from '../../../core/ledger/state/measure.ts'
-import type { Home } from '../../../node/keys/files/home-keys.ts'
 import { fetchRemovalLines } from '../../office/acts/disposal/measures.ts'
 import { OfficeError, orFail } from '../../office/base/error.ts'
-import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { isTooOld, versionIn } from '../../office/network/require-version.ts'
-import type { SigningKey } from '../../office/network/session.ts'
-import type { CommandContext } from '../context.ts'
 import { requireYes, yesAdvice } from '../prompter.ts'
-import { type GovernanceState, measureText, noticeLines, overtakenLines } from './decisions.ts'
+import { measureText, noticeLines, overtakenLines, type ValidatorSession } from './decisions.ts'
 import { listNeededKeys, previewTolerance } from './tolerance.ts'
-
-export interface DecideOptions extends ConnectionOptions {
-  readonly timeout: number
-  /** The command with which the other validators approve, if it is not `governance approve`. */
-  readonly approval?: string
-}
-
-/** A command that acts with the key of a seated validator. */
-export interface ValidatorSession {
-  readonly connection: NetworkConnection
-  readonly validator: SigningKey
-  /** The state that the operator sees. */
-  readonly state: GovernanceState
-  readonly home: Home
-  readonly options: DecideOptions
-  readonly context: CommandContext
-}
 
 const UNCHECKED =
   'before protocol version 6, this change cannot be moved, and can leave an election without enough registrars. ' +

@@ -28,13 +28,15 @@ import {
   addressLines,
   blocksText,
   changesIn,
+  type DecideOptions,
   governanceJson,
   governanceText,
   outcomeText,
   proposalLines,
   readGovernanceState,
+  type ValidatorSession,
 } from './decisions.ts'
-import { confirmEffects, type DecideOptions, type ValidatorSession } from './effects.ts'
+import { confirmEffects } from './effects.ts'
 import { requireCallForNewKeys } from './new-keys.ts'
 import { findLeader, pursue, type Wish } from './pursue.ts'
 import { confirmUpgrade } from './releases.ts'

@@ -15,8 +15,7 @@ import { requireReachable } from '../founding/genesis.ts'
 import { requireAgreement } from '../setup/prompts.ts'
 import { publicAddresses } from '../setup/settings.ts'
 import { findUnusableAddress } from './addresses.ts'
-import { readGovernanceState } from './decisions.ts'
-import type { DecideOptions } from './effects.ts'
+import { type DecideOptions, readGovernanceState } from './decisions.ts'
 import { sendMotion, withValidator } from './governance.ts'
 
 export async function runProposeAddress(

@@ -31,8 +31,15 @@ import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { requireUsableAddresses } from './addresses.ts'
-import { type GovernanceState, governanceJson, governanceText, hasJoined } from './decisions.ts'
-import { confirmEffects, type DecideOptions, type ValidatorSession } from './effects.ts'
+import {
+  type DecideOptions,
+  type GovernanceState,
+  governanceJson,
+  governanceText,
+  hasJoined,
+  type ValidatorSession,
+} from './decisions.ts'
+import { confirmEffects } from './effects.ts'
 import { sendMotion, withValidator } from './governance.ts'
 import { findLeader } from './pursue.ts'
 

@@ -22,7 +22,7 @@ import { nameOf } from '../../office/network/party-names.ts'
 import { fetchMember } from '../../office/network/queries/members.ts'
 import { withNode } from '../operating/ask-node.ts'
 import { fetchCheckedReport } from '../operating/report.ts'
-import type { ValidatorSession } from './effects.ts'
+import type { ValidatorSession } from './decisions.ts'
 
 type Offices = Extract<Measure, { kind: 'offices' }>
 

@@ -28,10 +28,10 @@ import {
   addressLines,
   blocksText,
   changesIn,
+  type DecideOptions,
   type GovernanceState,
   hasJoined,
 } from '../governance/decisions.ts'
-import type { DecideOptions } from '../governance/effects.ts'
 import { sendMotion, withValidator } from '../governance/governance.ts'
 import { findLeader, hasApproved } from '../governance/pursue.ts'
 import { ADMISSION_BLOCKS_MIN } from '../limits.ts'

@@ -32,7 +32,6 @@ import { listFilesBelow } from '../../store/files.ts'
 import type { ListKind } from '../../store/known-columns.ts'
 import { listNames } from '../../store/lists.ts'
 import { valueIn } from '../failures.ts'
-import type { DeskElection } from '../load-election.ts'
 
 export interface ListView {
   readonly list: Result<VoterList, VoterListRejection>
@@ -205,7 +204,7 @@ export async function loadAcceptedList(
 
 /** Replaces the offered list. Deletes the file of the rejected one, because it holds people's data. */
 export async function offerList(
-  { folder, progress }: Pick<DeskElection, 'folder' | 'progress'>,
+  { folder, progress }: { readonly folder: ElectionFolder; readonly progress: ElectionProgress },
   offered: ElectionProgress['offered'],
 ): Promise<undefined> {
   const { voters } = await folder.progress.set({ offered })

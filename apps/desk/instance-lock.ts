@@ -59,7 +59,9 @@ export async function takeLock(
     if (running === undefined) requireThisComputer(page, lockFile)
 
     holder = running ?? (await listen())
-    return running === undefined ? drawLockPage(holder, texts) : undefined
+    const head = html`<meta name="referrer" content="no-referrer">
+<meta name="pid" content="${process.pid}"><meta name="computer" content="${hostname()}">`
+    return running === undefined ? drawForwarding(texts, holder, head) : undefined
   })
   return holder
 }
@@ -81,12 +83,6 @@ export async function releaseLock(folder: string, url: string): Promise<void> {
     if (ADDRESS.exec(await readPage(lockFile))?.[0] === url) await rm(lockFile).catch(unwritable(lockFile))
     return undefined
   })
-}
-
-function drawLockPage(url: string, texts: Texts): string {
-  const head = html`<meta name="referrer" content="no-referrer">
-<meta name="pid" content="${process.pid}"><meta name="computer" content="${hostname()}">`
-  return drawForwarding(texts, url, head)
 }
 
 function readPage(path: string): Promise<string> {
@@ -112,7 +108,7 @@ async function findRunningDesk(page: string, waitMs: number): Promise<string | u
   const answer = await ask().catch(ask).catch(ignoreError)
   if (answer === undefined) return signal.aborted && hasProcess(page) ? url : undefined
 
-  await answer.body?.cancel().catch(() => {})
+  await answer.body?.cancel().catch(ignoreError)
   return answer.headers.getSetCookie().some((cookie) => cookie.includes(`=${secret};`)) ? url : undefined
 }
 

@@ -32,7 +32,7 @@ import { mayNeedOlderDesk } from './model/members.ts'
 import { NetworkCache } from './model/network-cache.ts'
 import { PRACTICE, Practice } from './model/practice/practice.ts'
 import { readForm } from './pages/forms.ts'
-import { linkButton, paragraph } from './pages/frame/components.ts'
+import { linkButton } from './pages/frame/components.ts'
 import { drawDocument, type PageLayout } from './pages/frame/document.ts'
 import { errorHtml, errorText } from './pages/frame/errors.ts'
 import { showUnlocked, submitUnlocked } from './pages/frame/locked.ts'
@@ -51,15 +51,16 @@ import {
   hasErrors,
   type PageResponse,
 } from './pages/page.ts'
+import { buttonParagraph } from './pages/parts.ts'
 import { PRACTICE_PAGES, practiceTexts } from './pages/practice/pages.ts'
-import { cookieOf, createSession, type DeskSession, isAllowed, isForHost, isSecret } from './session.ts'
+import { cookieOf, createSession, type DeskSession, isAllowed, isSecret } from './session.ts'
 import { isListOfNames, keyKindOf } from './store/files.ts'
 import { DeskFolder } from './store/folder.ts'
 import { findListKind, heldOffices } from './store/keys.ts'
 import { changeUnsent } from './store/unsent.ts'
 
 export interface DeskOptions {
-  /** The desk's folder. Default: {@link defaultFolder}. */
+  /** The desk's folder. Default: `psephos-desk` in the home directory. */
   readonly folder?: string | undefined
   /** The port to listen on at 127.0.0.1. Default: any free port. */
   readonly port?: number | undefined
@@ -79,14 +80,9 @@ export interface RunningDesk {
   stop(): Promise<void>
 }
 
-/** Returns the default folder: `psephos-desk` in the user's home directory. */
-export function defaultFolder(): string {
-  return join(homedir(), 'psephos-desk')
-}
-
 /** Starts the desk. If a desk is already running for this folder, returns that desk instead. */
 export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promise<RunningDesk> {
-  const folder = await openRealFolder(path ?? defaultFolder())
+  const folder = await openRealFolder(path ?? join(homedir(), 'psephos-desk'))
   const session = createSession(systemRandom)
   const work = new BackgroundWork()
   const connection = openNetwork(folder)
@@ -120,9 +116,9 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   server.addHook('onRequest', async (http, reply) => {
     reply.headers(HEADERS)
     const isOpening = http.method === 'GET' && /^\/(?:\?|$)/.test(http.url)
-    const isFor = isForHost(http.headers, host)
+    const isForDesk = http.headers.host === host
     // Refuse unauthorised requests before their body is read.
-    if (!isFor || !(isOpening || isAllowed(session, http, host))) await refuseLocked(http, reply)
+    if (!isForDesk || !(isOpening || isAllowed(session, http, host))) await refuseLocked(http, reply)
     else if (isStopping && !isOpening) {
       // Refuse a request that arrives while the desk stops.
       const texts = await loadClerkTexts(folder, http)
@@ -523,6 +519,6 @@ function statusOf({ errors = {}, isWaiting }: DeskScreen): number {
 function drawFailure({ texts }: DeskPageRequest, error: unknown): DeskScreen {
   return {
     title: texts.problem,
-    body: [errorHtml(texts, error), paragraph(linkButton('elections', texts.elections.title))],
+    body: [errorHtml(texts, error), buttonParagraph('elections', texts.elections.title)],
   }
 }

@@ -45,11 +45,6 @@ export function isSecret({ secret }: DeskSession, candidate: string): boolean {
   return timingSafeEqual(sha256(utf8(candidate)), sha256(utf8(secret)))
 }
 
-/** Whether a request names the desk's own host, such as `127.0.0.1:4711`. */
-export function isForHost({ host }: IncomingHttpHeaders, deskHost: string): boolean {
-  return host === deskHost
-}
-
 /**
  * Whether this request comes from the browser that opened the desk. The request must also originate from the
  * address bar or from one of the desk's own pages.

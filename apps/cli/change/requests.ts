@@ -134,13 +134,13 @@ function listText(
     oneLine(change.text),
     ...outcomeLines(change, genesis).map(indent),
   ])
+  const { uuid } = member
+  const { registrar } = context.given
   const asked = requests
-    .filter((status) => status.member.uuid === member.uuid)
+    .filter((status) => status.member.uuid === uuid)
     .flatMap((status) => ['', ...requestLines(status, genesis), ...outcomeLines(status, genesis).map(indent)])
 
   const others = listHalfSigned(member).flatMap((request) => {
-    const { uuid } = member
-    const { registrar } = context.given
     const command =
       request.kind === 'strikes'
         ? shell`psephos roll strike ${uuid} FILE --register REGISTER --retract ${registrar}`

@@ -7,7 +7,6 @@ import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts
 import { findCompletable } from '../../office/acts/requests/outcome.ts'
 import { type AnyPlan, requireInTime, settledOutcomes } from '../../office/acts/requests/plan.ts'
 import { viewerOf } from '../../office/acts/view-lines.ts'
-import type { AnyStatus } from '../../office/network/queries/request-status.ts'
 import type { SigningSession } from '../../office/network/session.ts'
 import { printReport, runAct, warnOfProblems } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
@@ -29,18 +28,13 @@ export async function confirmAndSign(
   }
 
   const { outcome, json } = await runAct(REQUEST_ACT, plan, session, context, { accepting })
-  if (plan.act === 'change') printSignCommand(outcome, context)
+  const waiting = plan.act === 'change' && findCompletable(outcome)
+  if (waiting) {
+    const flag = waiting.isDisclosure ? ' --accept-disclosure' : ''
+    const sign = shell`  psephos change sign ${waiting.uuid} ${waiting.id} ${context.given.registrar}`
+    context.say(atTerminal('Another registrar can repeat your command, or sign the request:', sign + flag))
+  }
   return json
-}
-
-/** Gives a person the command with which another registrar completes a waiting request. */
-function printSignCommand(outcomes: readonly AnyStatus[], context: CommandContext): void {
-  const waiting = findCompletable(outcomes)
-  if (waiting === undefined) return
-
-  const accepting = waiting.isDisclosure ? ' --accept-disclosure' : ''
-  const sign = shell`  psephos change sign ${waiting.uuid} ${waiting.id} ${context.given.registrar}`
-  context.say(atTerminal('Another registrar can repeat your command, or sign the request:', sign + accepting))
 }
 
 /** Returns the JSON of the elections that a plan does not reach. */

@@ -1,20 +1,17 @@
 /** Implements `psephos change replace`, `proxy`, `add`, `remove` and `voters`. */
 
 import { shell } from '../../../core/base/shell.ts'
+import { fetchVoterRegister } from '../../office/acts/by-name.ts'
 import { unseenProblems, type VoterDecision } from '../../office/acts/code-change/code-change.ts'
 import { type NamedVoterChange, planNamedVoterChange } from '../../office/acts/code-change/named-voter.ts'
 import { entryText, voterChangeJson } from '../../office/acts/code-change/view.ts'
-import {
-  endedPaperWarnings,
-  fetchVoterGroup,
-  withRegistersOf,
-} from '../../office/acts/code-change/voter-group.ts'
+import { endedPaperWarnings } from '../../office/acts/code-change/voter-group.ts'
 import { textOf, warn } from '../../office/base/diagnostics/message.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import { personKey } from '../../office/importing/voters/directory.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { labelOf } from '../../office/register/codes/compare.ts'
-import { loadVoterRegister, type VoterChangeRow } from '../../office/register/codes/voter-register.ts'
+import type { VoterChangeRow } from '../../office/register/codes/voter-register.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'
@@ -33,8 +30,7 @@ export const createRunner =
       const { person } = plan
       const reported = await confirmAndSign(session, plan, context)
 
-      const group = await fetchVoterGroup(session.client, id)
-      const { changes } = await withRegistersOf(session.client, group, options.register, loadVoterRegister)
+      const { changes } = await fetchVoterRegister(session.client, id, options.register)
       const voterEntries = changes.filter(
         (entry) => entry.person && personKey(entry.person) === personKey(person),
       )
@@ -55,8 +51,7 @@ export function runVoters(
   context: CommandContext,
 ): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
-    const group = await fetchVoterGroup(client, id)
-    const voters = await withRegistersOf(client, group, options.register, loadVoterRegister)
+    const voters = await fetchVoterRegister(client, id, options.register)
     const { changes: entries, lettersLeft: unused } = voters
     for (const { message } of unseenProblems(voters)) warn(context, message)
     printEntries(entries, context)

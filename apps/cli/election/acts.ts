@@ -29,7 +29,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
 
   const { height, corrects, terms, trustees } = memberOf(election)
   const draft = plan.content.drafts[0]!
-  const exchanges = plan.content.exchanges.map((drafts) => listedExchanges(drafts))
+  const exchanges = plan.content.exchanges.map(listedExchanges)
   const { uuid } = draft
   const { network, registrar } = context.given
   const period = `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`

@@ -86,9 +86,9 @@ function adviseAfterWithdrawal(
       `Correct the file of this copy, and draft it again. It still corrects election ${corrects}.`,
       'Letters that were printed for the withdrawn copy do not lead to the next one.',
     ]
-  if (id === uuid && group.kind === 'poll')
+  if (id === uuid && group.addsUp)
     return [`To hold only this electorate again, in its place in the poll: ${copy}`]
-  if (group.kind === 'poll')
+  if (group.addsUp)
     return [
       'A poll is corrected as a whole. Once all its electorates have ended, draft your corrected file.',
       'The new poll needs another name, other questions or other times, and new letters.',
@@ -113,10 +113,9 @@ export async function runCopy(
         shell`name one ballot paper; to list them, run psephos election show ${id} ${context.given.network}`,
       )
 
-    const poll = group.addsUp ? group : undefined
-    const reads = group.selected
+    const { addsUp: isPoll, selected: reads } = group
     requireCurrent(reads)
-    const isElectorate = poll === undefined && (await fetchWholeModel(client, id)).addsUp
+    const isElectorate = !isPoll && (await fetchWholeModel(client, id)).addsUp
     for (const read of reads) {
       const obstacle = findCopyObstacle(read)
       if (obstacle) throw obstacle
@@ -126,7 +125,7 @@ export async function runCopy(
     const offices = await client.genesis()
     const hasExchange = (await client.exchanges(member)).length > 0
     const copy = {
-      ...(poll === undefined ? copyOf(member, offices) : pollCopyOf(poll.name, poll.members, offices)),
+      ...(isPoll ? pollCopyOf(group.name, group.members, offices) : copyOf(member, offices)),
       ...(hasExchange && { exchange: true }),
     }
 
@@ -137,14 +136,13 @@ export async function runCopy(
     await writeNewFile(out, text, 0o644)
 
     for (const warning of listCopyWarnings(member, hasExchange, isElectorate)) context.warn(warning)
-    if (poll !== undefined)
-      context.warn('a poll needs another name, other questions or other times for a new id')
+    if (isPoll) context.warn('a poll needs another name, other questions or other times for a new id')
 
     const check = isElectorate
       ? 'Check the times in the file. Keep its texts, rules and registrars, so that it fits the poll.'
       : 'Correct the file, and check its times. Keep its registrars.'
     const trustees = 'You can name other trustees.'
-    const keepsCodes = poll === undefined && !hasExchange
+    const keepsCodes = !isPoll && !hasExchange
     const votersNote = 'Tell the voters. Those who have voted must vote again.'
     context.say(
       `${out} is a copy of ${id}. Nothing is published yet.`,
@@ -166,14 +164,14 @@ export async function runCopy(
           : '3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.',
         keepsCodes && codesNotes(member, 'that roll').replace(/^/gm, '   '),
         `4. ${votersNote}`,
-        poll === undefined &&
+        !isPoll &&
           member.votersOnPaper > 0 &&
           '5. If the paper ballots stay valid, the registrars strike their voters off again: psephos roll carry',
       ),
     )
     context.end({
       file: out,
-      ...(poll ? { poll: id } : { corrects: originalOf(member) }),
+      ...(isPoll ? { poll: id } : { corrects: originalOf(member) }),
     })
   })
 }

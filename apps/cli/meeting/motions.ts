@@ -4,7 +4,6 @@ import { asResult } from '../../../client/error.ts'
 import {
   currentMotion,
   followMeeting,
-  type MeetingMotion,
   type MeetingProceedings,
   type MotionStage,
 } from '../../../client/queries/motions.ts'
@@ -26,7 +25,6 @@ import {
 import { acceptDisclosure, type DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
 import { englishLines } from '../../office/acts/view-lines.ts'
 import { oneLine, table } from '../../office/base/format/text.ts'
-import type { Wording } from '../../office/base/format/wording.ts'
 import { resultFields, resultText } from '../../office/base/terminal/result-text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import type { SigningSession } from '../../office/network/session.ts'
@@ -126,19 +124,6 @@ function withMeeting(
   })
 }
 
-function standingLines(
-  motion: MeetingMotion,
-  genesis: CertifiedGenesis,
-  wording: Wording,
-): readonly string[] {
-  const { number, stage } = motion
-  if (stage === 'decided') return [resultText(decide(countMotion(motion).figures), wording)]
-  return [
-    `Motion ${number} ${STAGES[stage]}.`,
-    ...englishLines([sayTurnout(motion), viewMotionRequests(motion, { genesis })]),
-  ]
-}
-
 function printMeeting(meeting: MeetingProceedings, genesis: CertifiedGenesis, context: CommandContext): void {
   const { id, roster, motions } = meetingOf(meeting)
   const current = currentMotion(motions)
@@ -150,7 +135,12 @@ function printMeeting(meeting: MeetingProceedings, genesis: CertifiedGenesis, co
     context.say(
       table([['uuid', 'motion', 'stage'], ...rows]),
       '',
-      ...standingLines(current, genesis, context),
+      ...(current.stage === 'decided'
+        ? [resultText(decide(countMotion(current).figures), context)]
+        : [
+            `Motion ${current.number} ${STAGES[current.stage]}.`,
+            ...englishLines([sayTurnout(current), viewMotionRequests(current, { genesis })]),
+          ]),
     )
 
   const act = current && !isOver && NEXT_ACTS[current.stage]

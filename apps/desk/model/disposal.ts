@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
+import type { Member } from '../../../client/group/member.ts'
 import { unique } from '../../../core/base/lists.ts'
 import { memoize } from '../../../core/base/memoize.ts'
 import type { VerifiedDossier } from '../../office/acts/disposal/evidence.ts'
@@ -37,4 +38,9 @@ export function findBallotCopies(desk: Desk, ids: readonly string[]): readonly s
 
 export async function deleteBallotCopies(desk: Desk, ids: readonly string[]): Promise<void> {
   for (const path of findBallotCopies(desk, ids)) await rm(path, { recursive: true, force: true })
+}
+
+/** Whether the disposal of all these elections has taken effect. */
+export function areDisposed(members: readonly Member[]): boolean {
+  return members.every(({ isDisposed }) => isDisposed)
 }

@@ -7,8 +7,7 @@ import { readGroupForActs } from '../../office/acts/requests/subjects.ts'
 import type { ValidatorDecisions } from '../../office/acts/succession.ts'
 import { uuidsOf } from '../../office/network/queries/records.ts'
 import { afterwardsFile, type ClosingSteps } from '../store/afterwards.ts'
-import { ElectionFolder } from '../store/election.ts'
-import type { Desk } from './desk.ts'
+import { type Desk, folderOf } from './desk.ts'
 import type { PublishedElection } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'
 
@@ -27,11 +26,11 @@ export function folderIdsOf({ joint, folder }: PublishedElection): readonly stri
 
 /** Notes steps after the count in each of those folders, which share one declaration and dossier. */
 export async function noteForWholeVote(
-  { folder }: Desk,
+  desk: Desk,
   election: PublishedElection,
   steps: Partial<ClosingSteps>,
 ): Promise<undefined> {
-  for (const id of folderIdsOf(election)) await afterwardsFile(new ElectionFolder(folder, id)).set(steps)
+  for (const id of folderIdsOf(election)) await afterwardsFile(folderOf(desk, id)).set(steps)
 }
 
 /** Returns the time of the latest declaration among these elections; 0 if there is none. */

@@ -7,9 +7,8 @@ import { isBeforeCount } from '../../../core/ledger/record/status.ts'
 import { uuidsOf } from '../../office/network/queries/records.ts'
 import { lastSpareLetters, requestsOf } from '../../office/network/queries/requests.ts'
 import { keepsCodes } from '../../office/register/codes/changes/copy.ts'
-import { ElectionFolder } from '../store/election.ts'
 import { followUpsFile, markFollowUp } from '../store/follow-ups.ts'
-import type { Desk } from './desk.ts'
+import { type Desk, folderOf } from './desk.ts'
 import { type PublishedElection, resolveElection } from './members.ts'
 import { loadSpareLetters, type SpareLetter } from './spares.ts'
 import { groupOf } from './tasks/requests.ts'
@@ -33,7 +32,7 @@ export async function readFollowUps(
   const spareLetters = new Map<string, SpareLetter>()
   for (const uuid of setOf(due, ({ member }) => member.uuid)) {
     const home = uuidsOf(originals).includes(uuid)
-      ? await resolveElection(network!, new ElectionFolder(folder, uuid))
+      ? await resolveElection(network!, folderOf(desk, uuid))
       : election
     // A damaged register must not hide the task. The page of the spare codes reports the fault.
     for (const [id, letter] of await loadSpareLetters(home).catch(() => [])) spareLetters.set(id, letter)
@@ -42,13 +41,12 @@ export async function readFollowUps(
 }
 
 /** Returns the corrected elections whose letters can still vote in a copy. */
-async function findCodeSharers({ folder }: Desk, election: PublishedElection): Promise<readonly Member[]> {
+async function findCodeSharers(desk: Desk, election: PublishedElection): Promise<readonly Member[]> {
   const copy = election.single
   if (copy === undefined || !isBeforeCount(copy)) return []
 
   const originals = originalsOf(copy, election.versions)
-  const folders = [copy, ...originals].map(({ uuid }) => new ElectionFolder(folder, uuid))
-  const successors = await mapAsync(folders, ({ progress }) => progress.read())
+  const successors = await mapAsync([copy, ...originals], ({ uuid }) => folderOf(desk, uuid).progress.read())
   const end = originals.findIndex((original, i) => successors[i]!.needsLetters || !keepsCodes(original, copy))
   return end < 0 ? originals : originals.slice(0, end)
 }
@@ -59,8 +57,7 @@ export async function finishFollowUp(
   snapshot: ElectionSnapshot,
   group: string,
 ): Promise<void> {
-  const made = requestsIn(snapshot).filter(
-    (request) => request.missing === 0 && groupOf(request, snapshot) === group,
-  )
-  for (const { id, member } of made) await markFollowUp(folder, member.uuid, id)
+  for (const request of requestsIn(snapshot))
+    if (request.missing === 0 && groupOf(request, snapshot) === group)
+      await markFollowUp(folder, request.member.uuid, request.id)
 }

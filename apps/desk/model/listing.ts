@@ -14,6 +14,7 @@ import {
   isUpcoming,
 } from '../../../core/ledger/record/status.ts'
 import type { ListedElection } from '../../office/network/queries/members.ts'
+import { uuidsOf } from '../../office/network/queries/records.ts'
 import { findFileGroups, loadAfterwards } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
@@ -56,10 +57,7 @@ export async function readOutline(network: NetworkCache, id: string): Promise<Ca
   const { value: group, ...reading } = await network.group(id)
   if (group === undefined || group.only || group.missing.length > 0) return reading
 
-  const members = group.members.map((member) => ({
-    uuid: member.first.uuid,
-    name: member.name,
-  }))
+  const members = group.members.map(({ first, name }) => ({ uuid: first.uuid, name }))
   const value = { id, kind: group.kind, name: group.name, members }
   outlinesIn(network).set(id, value)
   return { value }
@@ -84,7 +82,7 @@ export async function readListedGroups(
       if (problem === undefined) failures.set(id, members.length)
       continue
     }
-    const uuids = value.kind === 'meeting' ? members : value.members.map(({ uuid }) => uuid)
+    const uuids = value.kind === 'meeting' ? members : uuidsOf(value.members)
     for (const uuid of uuids) groups.set(uuid, value)
   }
   return groups

@@ -15,11 +15,12 @@ import { vacanciesOf } from '../../office/acts/succession.ts'
 import { canShowTimesIn, machineTimeZone } from '../../office/base/format/local-time.ts'
 import { LETTERS_IN_FILE_MAX } from '../../office/base/limits.ts'
 import { readTime } from '../../office/importing/tables/times.ts'
+import { uuidsOf } from '../../office/network/queries/records.ts'
 import { isArchived, isRecounted, loadAfterwards, printedAt } from '../store/afterwards.ts'
 import { loadDeletionDay } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
 import { accessOf, paperSetting } from '../store/draft.ts'
-import { ElectionFolder, type ElectionProgress } from '../store/election.ts'
+import type { ElectionProgress } from '../store/election.ts'
 import { exchangesWithVoters, loadCounted } from '../store/enrolment.ts'
 import { heldOffices, isRemoved } from '../store/keys.ts'
 import { findPaperPlace } from '../store/letters.ts'
@@ -74,8 +75,9 @@ export async function loadElection(
   const roll = folder.roll()
   const exchanges = single && (await network!.exchanges(single)).value
   const counted = await loadCounted(folder)
-  const keyOf = (office: string): Uint8Array | undefined =>
-    held.find((holder) => holder.office === office)?.publicKey
+  const [administrator, registrar] = ['administrator', 'registrar'].map(
+    (office) => held.find((holder) => holder.office === office)?.publicKey,
+  )
   const together = jointMembers(published)
 
   const files: DeskFiles = {
@@ -92,7 +94,7 @@ export async function loadElection(
     hasKeptRegister:
       findStoredRegister(published) !== undefined &&
       (!progress.isHandedBack || progress.comparedLists?.[acceptedRoll!] !== undefined),
-    safekeeping: await loadSafekeeping(desk, published, keyOf('registrar'), settles),
+    safekeeping: await loadSafekeeping(desk, published, registrar, settles),
     lacksMailAddresses: lacksMailAddresses(progress),
     mails: await summariseMails(folder),
     isPrinted:
@@ -115,7 +117,7 @@ export async function loadElection(
   }
 
   const decisions = slowest && (await fetchDecisions(network!))
-  const registrar = keyOf('registrar')
+
   const snapshot: ElectionSnapshot = {
     ...published,
     now,
@@ -126,7 +128,7 @@ export async function loadElection(
     files,
     originalMaker,
     exchanges: exchanges?.map(({ read }) => read) ?? [],
-    administrator: keyOf('administrator'),
+    administrator,
     registrar,
     nameOf: (key) => offices.value?.nameOf('registrar', key) ?? toHex(key).slice(0, 16),
   }
@@ -165,7 +167,7 @@ export async function findTakenId(
 ): Promise<CodedError<'id-taken'> | undefined> {
   if (slowest !== undefined || progress.publisher === undefined) return undefined
 
-  const listed = new Set((await network!.elections()).value?.map((entry) => entry.uuid))
+  const listed = uuidsOf((await network!.elections()).value ?? [])
   for (const sent of intersect([uuid, ...(await loadSentGroups(folder))], listed)) {
     const { value, problem } = await network!.election(sent)
     if (value !== undefined && isTaken(value, progress)) {
@@ -183,7 +185,7 @@ export function whyNoRecord({ texts }: { readonly texts: Texts }, { reading }: D
 }
 
 /** Returns the zone of the published draft, or else that of this desk's draft or of this machine. */
-export async function electionZone({ folder }: Desk, uuid: string, member?: Member): Promise<string> {
-  const zone = member?.timeZone ?? (await new ElectionFolder(folder, uuid).draft.read()).timeZone
+export async function electionZone(desk: Desk, uuid: string, member?: Member): Promise<string> {
+  const zone = member?.timeZone ?? (await folderOf(desk, uuid).draft.read()).timeZone
   return canShowTimesIn(zone) ? zone : machineTimeZone()
 }

@@ -344,7 +344,7 @@ export class NetworkCache {
   async stop(): Promise<void> {
     this.#stop.abort()
     for (const opening of [...this.#earlier, this.#connection]) {
-      const connection = await opening?.catch(() => undefined)
+      const connection = await opening?.catch(ignoreError)
       await connection?.close()
     }
     await Promise.all([this.#extending, this.#moving])
@@ -378,7 +378,8 @@ export class NetworkCache {
       try {
         entry = { value: await question(await this.client()), readAt: Date.now() }
       } catch (error) {
-        entry = { ...before, problem: refusalOf(error) }
+        const code = error instanceof Error && 'code' in error ? String(error.code) : 'no-peer'
+        entry = { ...before, problem: { code, detail: reasonOf(error) } }
       }
 
       this.#isSilent = entry.problem?.code === 'no-peer'
@@ -400,9 +401,4 @@ export class NetworkCache {
       throw error
     })
   }
-}
-
-function refusalOf(error: unknown): CodedError {
-  const code = error instanceof Error && 'code' in error ? String(error.code) : 'no-peer'
-  return { code, detail: reasonOf(error) }
 }

@@ -32,21 +32,21 @@ async function loadCorrections(desk: Desk, election: DeskElection): Promise<read
   if (members.length === 0) return []
 
   const copies = await loadOwnCopies(desk, [election.uuid, ...uuidsOf(members)])
-  const corrections = members.map(async (original, i) => {
+  const corrections = await mapAsync(members, async (original, i) => {
     // The first paper stands for a series that is drafted anew as a whole.
     const ofOriginal = copies.filter(
       ({ corrects }) => corrects === original.uuid || (i === 0 && corrects === election.uuid),
     )
     const [pending] = await fetchPendingCopies(desk, original)
-    const last = ofOriginal[0]?.member
+
     return {
       original,
       edit: ofOriginal.find(({ member }) => member === undefined)?.uuid,
       copy: pending && (await loadElection(desk, pending.uuid)),
-      hasLapsed: last?.status === 'abandoned',
+      hasLapsed: ofOriginal[0]?.member?.status === 'abandoned',
     }
   })
-  return (await Promise.all(corrections)).filter((correction) => isUnfinished(correction, election.snapshot))
+  return corrections.filter((correction) => isUnfinished(correction, election.snapshot))
 }
 
 async function loadReissued(desk: Desk, election: DeskElection): Promise<readonly DeskElection[]> {

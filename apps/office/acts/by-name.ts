@@ -21,6 +21,8 @@ import { fetchModel } from '../network/queries/members.ts'
 import { uuidsOf } from '../network/queries/records.ts'
 import { requireCurrent, requireCurrentFor } from '../network/require-version.ts'
 import type { SigningSession } from '../network/session.ts'
+import { loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
+import { fetchVoterGroup, withRegistersOf } from './code-change/voter-group.ts'
 import { type CosigningPlan, isOfAllElectorates, narrowToRequest, planSignature } from './cosign.ts'
 import { type DeclarationPlan, planDeclaration } from './declaration/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from './declaration/named-lots.ts'
@@ -86,7 +88,9 @@ export async function planNamedChange(
   const members = endsMeeting
     ? affectedBy('cancel', await readGroupForActs(client, id), Date.now())
     : group.members
-  if (change.kind === 'close' && mayRelease && isOnlyCountLeft(group))
+  const isOnlyCountLeft =
+    !group.votes.some(isBeforeClosing) && group.votes.some(({ status }) => status === 'closed')
+  if (change.kind === 'close' && mayRelease && isOnlyCountLeft)
     return planNamedRelease(session, id, { reason })
   return planChange(members, resolveIntent(group, id, change), reason, key)
 }
@@ -192,11 +196,6 @@ async function readWithPoll(client: Client, named: GroupModel): Promise<GroupMod
   return groupForActs(around.addsUp ? around : named)
 }
 
-/** Whether all voting has ended, and a count waits. */
-function isOnlyCountLeft({ votes }: GroupModel): boolean {
-  return !votes.some(isBeforeClosing) && votes.some(({ status }) => status === 'closed')
-}
-
 function resolveIntent(group: GroupModel, id: string, change: NamedChange): ChangeIntent {
   if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: findCandidate(group, id, change) }
   if (change.kind !== 'move') return { kind: change.kind }
@@ -281,4 +280,13 @@ function chooseParty<T extends { readonly name: string; readonly publicKey: Uint
     role,
     choices,
   })
+}
+
+/** Reads the voters of an election or of ballot papers from their registers, with the changes that the chain has. */
+export async function fetchVoterRegister(
+  client: Client,
+  id: string,
+  registers: readonly string[],
+): Promise<VoterRegister> {
+  return withRegistersOf(client, await fetchVoterGroup(client, id), registers, loadVoterRegister)
 }

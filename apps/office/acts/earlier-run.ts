@@ -34,7 +34,14 @@ export async function fetchEarlierOutcomes(
   const outcomes: AnyStatus[] = []
   for (const shown of requests) {
     const { record } = await client.election(shown.record.draft.uuid)
-    const outcome = outcomeOf({ ...shown, record, request: findMadeRequest(shown, record) ?? shown.request })
+    // The request that has made a change since it was shown can differ in its expiry.
+    const made = madeChanges(record)
+      .slice(madeChanges(shown.record).length)
+      .find(
+        ({ request }) =>
+          request.reason === shown.request.reason && isSameRegistrarAct(request.change, shown.request.change),
+      )
+    const outcome = outcomeOf({ ...shown, record, request: (made ?? shown).request })
     if (outcome.state === 'made' && act !== 'retraction' && !isAsShown(shown, record)) return undefined
     outcomes.push(outcome)
   }
@@ -48,17 +55,6 @@ export async function fetchEarlierOutcomes(
   if (outcomes.some(isSigned)) return undefined
   const { isRetracted } = await fetchRequestHistory(session, recordsIn(outcomes), idOf(requests[0]!))
   return isRetracted ? outcomes : undefined
-}
-
-/** Finds the request that has made a change since it was shown. It can differ in its expiry. */
-function findMadeRequest(
-  { record: before, request }: AnyRequested,
-  record: ElectionRecord,
-): ChangeRequest | undefined {
-  const since = madeChanges(record).slice(madeChanges(before).length)
-  return since
-    .map((made) => made.request)
-    .find(({ change, reason }) => reason === request.reason && isSameRegistrarAct(change, request.change))
 }
 
 /** Whether a release or a declaration was made with the figures that the registrar saw. */

@@ -78,14 +78,9 @@ const CHECKS: { readonly [A in OfferedAct]: Check<Scopes[A]> } = {
   successor: checkSuccession,
 }
 
-/** Returns the scope of an act. Throws the refusal that its plan would meet. */
-export function requireOffer<A extends OfferedAct>(act: A, group: GroupModel, asker: Asker): Scopes[A] {
-  return CHECKS[act](group, asker)
-}
-
 /** Returns the scope of an act if the asker can do it now, or else the refusal that its plan would meet. */
 export function findOffer<A extends OfferedAct>(act: A, group: GroupModel, asker: Asker): Offer<Scopes[A]> {
-  return offerOf(() => requireOffer(act, group, asker))
+  return offerOf(() => CHECKS[act](group, asker))
 }
 
 /** Returns the offers that need only the model, for the id by which a command has named the selected elections. */

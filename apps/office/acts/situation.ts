@@ -5,7 +5,6 @@ import { mapValues } from '../../../core/base/collections.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { present } from '../../../core/base/present.ts'
 import { type TranslatableMessage, textOf } from '../base/diagnostics/message.ts'
-import type { Refusal } from '../base/diagnostics/refusal.ts'
 import { oneLine } from '../base/format/text.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { uuidsOf } from '../network/queries/records.ts'
@@ -37,11 +36,20 @@ export async function fetchSituation(
   return {
     status,
     ...present({ waitsFor }),
-    acts: mapValues(offers, (offer) => (offer.ok ? toPossible(offer.value) : toRefused(offer.error))),
+    acts: mapValues(offers, toPlainAct),
   }
 }
 
-function toPossible({ members, range, suggested, candidates }: Partial<ChangeScope> & Scope): PossibleAct {
+function toPlainAct(offer: Offer<Partial<ChangeScope> & Scope>): PossibleAct | RefusedAct {
+  if (!offer.ok) {
+    const { code, message } = offer.error
+    const values = mapValues(offer.error.values, (value) =>
+      typeof value === 'function' ? textOf(value as TranslatableMessage) : value,
+    )
+    return { isPossible: false, code, message, values }
+  }
+
+  const { members, range, suggested, candidates } = offer.value
   const closing =
     range && suggested?.kind === 'move'
       ? { from: isoTime(range.from), to: isoTime(range.to), suggested: isoTime(suggested.to) }
@@ -51,12 +59,6 @@ function toPossible({ members, range, suggested, candidates }: Partial<ChangeSco
     elections: uuidsOf(members),
     ...present({ closing, candidates: candidates?.map(({ name }) => name) }),
   }
-}
-
-function toRefused({ code, message, values }: Refusal): RefusedAct {
-  const toPlain = (value: unknown): unknown =>
-    typeof value === 'function' ? textOf(value as TranslatableMessage) : value
-  return { isPossible: false, code, message, values: mapValues(values, toPlain) }
 }
 
 /** Words a situation for a terminal, with a line for each act. */

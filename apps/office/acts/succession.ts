@@ -47,10 +47,10 @@ export interface VacantSeat {
   readonly office: ElectionOffice
   readonly leaving: Uint8Array
   /** The elections that have this seat and can still need it. */
-  readonly records: readonly ElectionRecord[]
+  readonly members: readonly Member[]
   /** The parties that can take the seat. Empty until the validators have admitted one. */
   readonly successors: readonly Party[]
-  /** Those of `records` in which no registrar remains, so that their administrator signs. */
+  /** Those of `members` in which no registrar remains, so that their administrator signs. */
   readonly orphans: readonly ElectionRecord[]
 }
 
@@ -92,7 +92,7 @@ export function vacanciesOf(
       records.every((record) => !findFault(record, { kind: 'succeed', office, leaving, joining }, decisions)),
     )
     const orphans = records.filter((record) => office === 'registrar' && isOrphan(record, decisions))
-    return { office, leaving, records, successors, orphans }
+    return { office, leaving, members: records.map(memberFor), successors, orphans }
   })
 }
 
@@ -115,11 +115,9 @@ export function checkSuccession(
   const orphaned = vacant.filter((seat) => awaitsAdministrator(seat, administrator))
   const office = orphaned.length > 0 ? 'administrator' : 'registrar'
   const seats =
-    office === 'administrator'
-      ? orphaned
-      : vacant.filter(({ records, orphans }) => orphans.length < records.length)
+    orphaned.length > 0 ? orphaned : vacant.filter(({ members, orphans }) => orphans.length < members.length)
   if (seats.length === 0)
-    throw rejectionError(vacant[0]!.records[0]!, { code: 'noRegistrar' }, 'seat-as-administrator')
+    throw rejectionError(vacant[0]!.members[0]!.record, { code: 'noRegistrar' }, 'seat-as-administrator')
   if (office === 'registrar') requireSeat(members, registrar)
 
   const choices = seats.flatMap(({ office, leaving, successors }) =>

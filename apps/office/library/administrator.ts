@@ -3,6 +3,7 @@
 import * as z from 'zod'
 import { followMeeting } from '../../../client/queries/motions.ts'
 import { utf8 } from '../../../core/base/bytes.ts'
+import { mapValues } from '../../../core/base/collections.ts'
 import { ok } from '../../../core/base/result.ts'
 import { seriesIdIn } from '../../../core/ledger/record/series.ts'
 import { fetchPublishedRecords, planDraftOnce } from '../acts/draft/earlier-run.ts'
@@ -142,11 +143,10 @@ function normaliseDraft(draft: object): unknown {
 
 /** Writes the times that are given in milliseconds as texts. */
 function withTimeTexts(path: string, fields: object): object {
-  const entries = Object.entries(fields).map(([name, value]) => {
+  return mapValues(fields, (value, name) => {
     const isTime = TIMES.includes(name) && (typeof value === 'number' || value instanceof Date)
-    if (isTime) return [name, checkArgument(`${path}.${name}`, TIME, value)]
+    if (isTime) return checkArgument(`${path}.${name}`, TIME, value)
     const hasTimes = (name === 'exchange' || name === 'reserve') && isFields(value)
-    return [name, hasTimes ? withTimeTexts(`${path}.${name}`, value) : value]
+    return hasTimes ? withTimeTexts(`${path}.${name}`, value) : value
   })
-  return Object.fromEntries(entries)
 }

@@ -58,7 +58,7 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
     peers,
     timeoutMs,
     onWarning,
-    onProgress,
+    onProgress = () => {},
     signal,
   } = checkOptions(OPTIONS, options)
 
@@ -75,7 +75,7 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
 
   const closing = new AbortController()
   const reporter = {
-    progress: onProgress ?? (() => {}),
+    progress: onProgress,
     warn: (line: string) => (onWarning ?? process.emitWarning)(line),
     signal: () => closing.signal,
   }
@@ -203,10 +203,8 @@ export function offerAct<P extends ActPlan, Outcome, Json = Outcome, Shown exten
 
   return officer.run(async (session) => {
     const plan = await makePlan(session)
-    const refused =
-      plan.disclosure?.reason === undefined && !plan.disclosure?.isOptional
-        ? plan.disclosure?.codes
-        : undefined
+    const { reason, isOptional, codes } = plan.disclosure ?? {}
+    const refused = reason === undefined && !isOptional ? codes : undefined
     const binding = plan.problems.filter(({ code, isAdvisory }) => !isAdvisory || refused?.includes(code))
     const advisory = without(plan.problems, binding)
     for (const warning of [...advisory, ...(plan.warnings ?? [])]) session.reporter.warn(problemLine(warning))

@@ -3,6 +3,7 @@
 import * as z from 'zod'
 import { followMeeting } from '../../../client/queries/motions.ts'
 import {
+  fetchVoterRegister,
   planNamedChange,
   planNamedDeclaration,
   planNamedRelease,
@@ -12,7 +13,7 @@ import {
 } from '../acts/by-name.ts'
 import { planNamedVoterChange } from '../acts/code-change/named-voter.ts'
 import { voterChangeJson } from '../acts/code-change/view.ts'
-import { fetchVoterGroup, findVoter, withRegistersOf } from '../acts/code-change/voter-group.ts'
+import { findVoter } from '../acts/code-change/voter-group.ts'
 import { fetchRequestHistory } from '../acts/earlier-run.ts'
 import { planNamedMotion, writeMotions } from '../acts/meeting/named.ts'
 import { MOTION } from '../acts/meeting/view.ts'
@@ -23,7 +24,6 @@ import { planReturnKeys, returnKeyAct } from '../acts/roll/return-key.ts'
 import { isFailure } from '../base/error.ts'
 import { waitingActs } from '../network/queries/request-status.ts'
 import type { SigningSession } from '../network/session.ts'
-import { loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
 import type { OfficeOptions, Registrar } from './api.ts'
 import {
   checkArgument,
@@ -96,14 +96,6 @@ export function createSuccessorPlanner(officer: Officer): Registrar['planSuccess
   )
 }
 
-async function fetchVoterChanges(
-  { client }: SigningSession,
-  id: string,
-  registers: readonly string[],
-): Promise<VoterRegister> {
-  return withRegistersOf(client, await fetchVoterGroup(client, id), registers, loadVoterRegister)
-}
-
 export async function openRegistrar(options: OfficeOptions): Promise<Registrar> {
   const officer = await openOfficer('registrar', options)
   return {
@@ -129,7 +121,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
       checkId(id)
       return offerRequest(officer, async (session) => {
         // A program that starts again must not replace the code that its first run has given out.
-        const voters = await fetchVoterChanges(session, id, register)
+        const voters = await fetchVoterRegister(session.client, id, register)
         const person = named.kind !== 'add' && findVoter(voters.people, named.voter)
         const isMade = voters.changes.some(
           (row) =>
@@ -145,9 +137,9 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
       })
     },
     voterChanges: (id, more) =>
-      officer.run(async (session) => {
+      officer.run(async ({ client }) => {
         const { registers } = checkOptions(VOTER_FILES, more)
-        return (await fetchVoterChanges(session, checkId(id), registers)).changes.map(voterChangeJson)
+        return (await fetchVoterRegister(client, checkId(id), registers)).changes.map(voterChangeJson)
       }),
     planSuccessor: createSuccessorPlanner(officer),
     planRelease: createRequestPlanner(officer, RELEASING, planNamedRelease),

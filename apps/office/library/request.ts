@@ -103,9 +103,9 @@ export function createDisposalPlanner(officer: Officer): Registrar['planDisposal
 
 export function createHoldPlanner(officer: Officer, office: SigningOffice): Registrar['planHold'] {
   return async (id, more) => {
-    const { reason, lift = false } = checkOptions(HOLDING, more)
-    const input = { office, reason, isLifting: lift }
-    const plan = (session: Parameters<typeof planNamedHold>[0]) => planNamedHold(session, checkId(id), input)
+    const { reason, lift: isLifting = false } = checkOptions(HOLDING, more)
+    const plan = (session: SigningSession) =>
+      planNamedHold(session, checkId(id), { office, reason, isLifting })
     return offerAct(
       officer,
       {

@@ -174,11 +174,6 @@ async function fetchObstacleToCodes(
   return hasExchanges ? 'needs tickets for an exchange; use psephos credentials tickets' : undefined
 }
 
-async function isExchangedRoll(client: Client, uuid: string, file: string): Promise<boolean> {
-  const { record } = await client.election(uuid)
-  return (await fetchRollExchanges(client, record, (await readRoll(file)).voters)).length > 0
-}
-
 /** Returns `planRoll` or `planRollSignature` of a registrar. */
 export function createRollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
   return async (id, files, voters, options = {}) => {
@@ -202,8 +197,11 @@ export function createRollPlanner(officer: Officer, publishes: boolean): Registr
       {
         plan: async (session) => {
           const { key, client } = session
-          if (register === undefined && !mayNamePapers(id) && !(await isExchangedRoll(client, id, roll)))
-            checkArgument('files', FILES, files)
+          if (register === undefined && !mayNamePapers(id)) {
+            const { record } = await client.election(id)
+            const exchanges = await fetchRollExchanges(client, record, (await readRoll(roll)).voters)
+            if (exchanges.length === 0) checkArgument('files', FILES, files)
+          }
           const input = {
             registrar: key.publicKey,
             signer: { key: officer.keyFile, signingKey: key },

@@ -56,7 +56,7 @@ export function buildVoterList(voters: unknown): VotersFile {
     ...headings.map((heading) => record.columns?.[heading] ?? ''),
   ])
   const text = [[...fields, ...lines, ...headings], ...rows]
-    .map((row) => row.map(quoteCell).join())
+    .map((row) => row.map((cell) => `"${cell.replaceAll('"', '""')}"`).join())
     .join('\n')
 
   const columns = { ...objectFrom(fields, (field) => [field]), line: lines }
@@ -73,8 +73,4 @@ export function buildVoterList(voters: unknown): VotersFile {
   const list = ofFile(path, readVoterList(utf8(text), { mapping }))
   assert(list.voters.length === records.length, 'a complete mapping leaves no voter out')
   return { ...list, path }
-}
-
-function quoteCell(cell: string): string {
-  return `"${cell.replaceAll('"', '""')}"`
 }

@@ -49,6 +49,10 @@ export function requireCurrentFor(
   kind: WholeAct['kind'] | undefined,
   elections: readonly MemberOrRecord[],
 ): void {
-  const servesDisposal = kind === 'dispose' || kind === 'succeed'
-  requireCurrent(elections.filter((election) => !(servesDisposal && hasEnded(election))))
+  requireCurrent(elections.filter((election) => !(servesDisposal(kind) && hasEnded(election))))
+}
+
+/** Whether an act is a disposal, or fills a seat that a disposal can need. */
+export function servesDisposal(kind: string | undefined): boolean {
+  return kind === 'dispose' || kind === 'succeed'
 }

@@ -9,7 +9,7 @@ import { namedIn } from '../../../office/acts/strike/standing.ts'
 import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { requestId, waitingRequests } from '../../../office/network/queries/request-status.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import type { Desk } from '../desk.ts'
+import { type Desk, folderOf } from '../desk.ts'
 import { fetchPublishedPoll } from '../groups.ts'
 import { liveAmong, type PublishedElection } from '../members.ts'
 import { loadChangedRegister } from '../spares.ts'
@@ -71,11 +71,11 @@ export async function afterCorrections(
 }
 
 /** Whether no voter could vote before the correction, and the letters are still right. */
-async function isUnnoticed({ folder }: Desk, election: PublishedElection, copy: Member): Promise<boolean> {
+async function isUnnoticed(desk: Desk, election: PublishedElection, copy: Member): Promise<boolean> {
   const originals = originalsOf(copy, election.versions)
   for (const [i, original] of originals.entries()) {
     if (original.roll === undefined) continue
-    const { progress } = new ElectionFolder(folder, (originals[i - 1] ?? copy).uuid)
+    const { progress } = folderOf(desk, (originals[i - 1] ?? copy).uuid)
     const keepsTimes = original.opensAt === copy.opensAt && original.planned.closesAt === copy.closesAt
     if (!keepsTimes || namedIn(original) > 0 || (await progress.read()).needsLetters) return false
   }

@@ -18,6 +18,7 @@ import { declare, disposal, lacksDeclaration, print, release } from './ending.ts
 import {
   blocked,
   done,
+  doneIf,
   type ElectionSnapshot,
   isRegistrar,
   optional,
@@ -36,7 +37,7 @@ export function areTotalsDue(
   { files }: ElectionSnapshot,
 ): boolean {
   // One registrar's claim alone must not make the result look incomplete at other desks.
-  const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
+  const hasOwnVoters = Boolean(files.paper?.waiting || files.paper?.sent)
   return terms.paper === true || votersOnPaper > 0 || (hasStrikes && hasOwnVoters)
 }
 
@@ -68,8 +69,7 @@ const result: TaskRule = ({ slowest, files }) => {
   if (!slowest.isVotedOn) return undefined
 
   if (hasResult(slowest)) {
-    if (isDeclarable(slowest) && slowest.status === 'tallied')
-      return files.isRecounted ? done('provisional') : todo('provisional')
+    if (isDeclarable(slowest) && slowest.status === 'tallied') return doneIf('provisional', files.isRecounted)
     // An older result stays in reach while it lacks its paper totals.
     return files.isRecounted ? done('result') : optional(todo('result'), slowest.lacksPaperTotals)
   }
@@ -100,7 +100,7 @@ const putAway: TaskRule = (snapshot) => {
       return blocked('put-away', 'no-totals')
     if (lacksDeclaration(snapshot)) return blocked('put-away', 'not-declared')
   }
-  return files.isPutAway === true ? done('put-away') : todo('put-away')
+  return doneIf('put-away', files.isPutAway)
 }
 
 /** The task of deleting the list of people who have voted. The task exists only as long as the list does. */

@@ -17,6 +17,7 @@ import {
   awaiting,
   blocked,
   done,
+  doneIf,
   type ElectionSnapshot,
   hasOwnKey,
   isOwnKey,
@@ -32,7 +33,7 @@ import {
 } from './task.ts'
 
 const draft: TaskRule = ({ slowest, files }) =>
-  slowest || files.isDraftComplete ? done('draft') : todo('draft')
+  slowest ? done('draft') : doneIf('draft', files.isDraftComplete)
 
 const trial: TaskRule = ({ slowest, files }) => {
   if (slowest !== undefined || !files.hasDraft) return undefined
@@ -46,7 +47,7 @@ export function lacksFiles({ members }: Pick<ElectionSnapshot, 'members'>): bool
 }
 
 const publish: TaskRule = ({ members, files, administrator }) => {
-  if (members.length > 0) return lacksFiles({ members }) ? todo('publish') : done('publish')
+  if (members.length > 0) return doneIf('publish', !lacksFiles({ members }))
   if (!files.isDraftComplete) return blocked('publish', 'draft-incomplete')
   return administrator === undefined ? blocked('publish', 'not-administrator') : todo('publish')
 }
@@ -82,8 +83,10 @@ export function isCosigned(snapshot: ElectionSnapshot): boolean {
   if (namesMaker(snapshot)) return false
   return snapshot.members
     .flatMap(({ pendingRolls }) => pendingRolls)
-    .filter((roll) => isOwnKey(snapshot, roll.registrar))
-    .some((roll) => roll.signers.some((key) => !isOwnKey(snapshot, key)))
+    .some(
+      ({ registrar, signers }) =>
+        isOwnKey(snapshot, registrar) && signers.some((key) => !isOwnKey(snapshot, key)),
+    )
 }
 
 /**
@@ -204,11 +207,11 @@ const signatures: TaskRule = (snapshot) => {
   const { slowest, rolls, acceptedRoll } = snapshot
   // If voters log in, a registrar's enrolment task already shows the missing signatures.
   if (slowest === undefined || (logsIn(snapshot) && isRegistrar(snapshot))) return undefined
-  const requests = requestsIn(snapshot, 'roll')
+
   if (slowest.registrarThreshold === 1 && !logsIn(snapshot)) return undefined
   if (acceptedRoll !== undefined) return done('signatures')
 
-  const [request] = requests
+  const [request] = requestsIn(snapshot, 'roll')
   const isBegun = namesMaker(snapshot) ? rolls.some((roll) => isOffered(snapshot, roll)) : rolls.length > 0
   if (request === undefined || !isBegun) return blocked('signatures', 'no-codes')
   // The clerk's own signature comes first.
@@ -234,20 +237,19 @@ const key: TaskRule = ({ slowest, exchanges = [] }) => {
 }
 
 export const letters: TaskRule = onlyWithCodes((snapshot) => {
-  const { slowest, files } = snapshot
+  const { slowest, files, acceptedRoll } = snapshot
   if (!isRegistrar(snapshot) || hasOthersCodes(snapshot) || hasOtherMaker(snapshot)) return undefined
 
   const isOver = hasCountBegun(slowest)
   if (hasCodesElsewhere(snapshot)) return isOver ? passed('letters') : blocked('letters', 'other-desk')
   // A successor has the maker's seat, but not the codes.
-  if (files.roll === undefined) return snapshot.acceptedRoll ? undefined : blocked('letters', 'no-codes')
+  if (files.roll === undefined) return acceptedRoll ? undefined : blocked('letters', 'no-codes')
 
   const isSent = files.isPrinted || files.mails?.hasReplacedLetters === true
-  if (isOver) return isSent ? done('letters') : passed('letters')
-  if (snapshot.acceptedRoll === undefined) return blocked('letters', 'roll-not-accepted')
-  if (snapshot.acceptedRoll !== files.roll) return blocked('letters', 'other-roll')
+  if (!isOver && acceptedRoll !== files.roll)
+    return blocked('letters', acceptedRoll ? 'other-roll' : 'roll-not-accepted')
   if (isSent) return done('letters')
-  return awaitsCount(slowest) ? passed('letters') : todo('letters')
+  return isOver || awaitsCount(slowest) ? passed('letters') : todo('letters')
 })
 
 /** The task of sending the key of the return codes. The letters do not wait for it. */

@@ -45,10 +45,11 @@ export function deadlineOf(
     const ahead = compact(times).filter((time) => time > now)
     return ahead.length === 0 ? undefined : { kind, at: Math.min(...ahead) }
   }
-  const roll = (elections: readonly Member[]): number | undefined => {
-    const unsigned = elections.filter(({ roll }) => roll === undefined)
-    return requestDeadline('roll', unsigned)
-  }
+  const roll = (elections: readonly Member[]): number | undefined =>
+    requestDeadline(
+      'roll',
+      elections.filter(({ roll }) => roll === undefined),
+    )
   // A meeting needs its roll when it begins, although the network accepts one until the end.
   const beginnings = live
     .filter(({ isVotedOn, roll }) => !isVotedOn && !roll)

@@ -3,7 +3,7 @@
  * says whether an act is possible. The requests say who must still sign it, and by when.
  */
 
-import { type Member, memberFor } from '../../../../client/group/member.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import {
   awaitsCount,
   hasCountBegun,
@@ -25,6 +25,7 @@ import { needsOwnSignature } from '../paper/status.ts'
 import {
   blocked,
   done,
+  doneIf,
   type ElectionSnapshot,
   isRegistrar,
   jointMembers,
@@ -104,18 +105,14 @@ export const print: TaskRule = (snapshot) => {
   if (members.length === 0 || (!snapshot.files.hasDraft && !isRegistrar(snapshot))) return undefined
   const time = declaredAt(members)
   if (time === 0) return blocked('declaration', 'not-declared')
-  return (snapshot.files.printedDeclaration ?? 0) >= time ? done('declaration') : todo('declaration')
+  return doneIf('declaration', (snapshot.files.printedDeclaration ?? 0) >= time)
 }
 
 /** Whether work waits for a seat. Only a later motion or a copy needs an administrator or a new trustee. */
-function isNeeded({ office, records }: VacantSeat): boolean {
-  return records
-    .map(memberFor)
-    .some(
-      (member) =>
-        !hasEndedWithoutResult(member) &&
-        (office === 'registrar' || !member.isVotedOn || (isDraft(member) && office !== 'trustee')),
-    )
+function isNeeded({ office, members }: VacantSeat): boolean {
+  return liveAmong(members).some(
+    (member) => office === 'registrar' || !member.isVotedOn || (isDraft(member) && office !== 'trustee'),
+  )
 }
 
 export const successor: TaskRule = (snapshot) => {

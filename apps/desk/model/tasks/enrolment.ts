@@ -16,7 +16,7 @@ import {
 import { offerOf } from '../../../office/acts/offer.ts'
 import { checkRollPublication, takesRoll } from '../../../office/acts/roll/checks.ts'
 import { awaitedForResult } from '../../../office/acts/standing.ts'
-import { requestsOf } from '../../../office/network/queries/requests.ts'
+import { requestsOfKind } from '../../../office/network/queries/requests.ts'
 import { liveAmong } from '../members.ts'
 import { namesMaker } from '../voters/maker.ts'
 import { hasDigits } from './return-codes.ts'
@@ -82,7 +82,7 @@ export function heldExchanges({
     // Also use the reserve if only the reserve has voters. This happens if a group's only voter enrols for
     // the reserve but not for the first exchange.
     const isLost = hasEndedWithoutResult(first) || (!hasVoters(first) && group.some(hasVoters))
-    return isLost ? [reserve ?? first] : [first]
+    return isLost ? (reserve ?? first) : first
   })
 }
 
@@ -97,13 +97,11 @@ export function livingExchanges(snapshot: ElectionSnapshot): readonly MemberWith
 
 /** Returns the elections whose rolls follow from the enrolment servers' evidence: the exchanges in use, if any. */
 export function enrolledIn(snapshot: ElectionSnapshot): readonly Member[] {
+  const { members } = snapshot
   const held = heldExchanges(snapshot)
-  return held.length > 0 ? held : enrolledMembers(snapshot)
-}
-
-/** Leaves out withdrawn ballot papers, and corrected ones, whose voters enrol anew. */
-function enrolledMembers({ members }: ElectionSnapshot): readonly Member[] {
+  if (held.length > 0) return held
   if (members.length === 1) return members
+  // Leave out withdrawn ballot papers, and corrected ones, whose voters enrol anew.
   return members.filter((paper) => paper.corrects === undefined && (paper.roll ?? takesRoll(paper)))
 }
 
@@ -129,7 +127,7 @@ function signRolls(
   elections: readonly Member[],
 ): TaskStatus {
   const open = elections.filter(({ roll }) => roll === undefined)
-  const requests = requestsOf(open, snapshot.now).filter(({ kind }) => kind === 'roll')
+  const requests = requestsOfKind('roll', open, snapshot.now)
   return open.some(hasEndedWithoutResult) ? todo(id) : signing(id, requests, snapshot)
 }
 
@@ -144,10 +142,8 @@ const enrolment: TaskRule = (snapshot) => {
     roll === undefined && countWhere(pendingRolls, ({ signers }) => signers.length > 0) > 1
   if (enrolledIn(snapshot).some(isSplit)) return todo('enrolment')
 
-  const held = heldExchanges(snapshot)
   const living = livingExchanges(snapshot)
-  if (held.length === 0) return signRolls('enrolment', snapshot, enrolledMembers(snapshot))
-  return signRolls('enrolment', snapshot, living.length === 0 ? held : living)
+  return signRolls('enrolment', snapshot, living.length > 0 ? living : enrolledIn(snapshot))
 }
 
 /** The task of waiting while the enrolment servers and the trustees carry out the exchange. */
@@ -165,8 +161,7 @@ const exchange: TaskRule = (snapshot) => {
 
 /** The task of signing the roll that results from the exchanges. All registrars compute the same roll. */
 const exchanged: TaskRule = (snapshot) => {
-  const held = heldExchanges(snapshot)
-  if (held.length === 0 || !isRegistrar(snapshot)) return undefined
+  if (heldExchanges(snapshot).length === 0 || !isRegistrar(snapshot)) return undefined
   if (snapshot.acceptedRoll !== undefined) return done('exchanged')
   const living = livingExchanges(snapshot)
   if (living.length === 0 || !living.every(hasResult)) return blocked('exchanged', 'not-exchanged')

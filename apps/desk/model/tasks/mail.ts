@@ -13,27 +13,23 @@ import { lacksBallotsLate } from '../../../office/acts/standing.ts'
 import { areBallotsFinal, isOtherThanMaker } from '../../../office/mail/cast.ts'
 import { letters } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
-import { blocked, done, type ElectionSnapshot, optional, type TaskRule, todo } from './task.ts'
-
-const isOver = ({ slowest }: ElectionSnapshot): boolean => slowest !== undefined && !isBeforeClosing(slowest)
+import { blocked, doneIf, optional, type TaskRule, todo } from './task.ts'
 
 /**
  * The one task of the desk with the codes. It is named after the most urgent e-mail. E-mails announce or contain the
  * voting codes, so anything that blocks the letters also blocks this task.
  */
 export const mail: TaskRule = (snapshot) => {
-  const { isAnnounced = false, unreached = 0 } = snapshot.files.mails ?? {}
+  const { slowest, members, files, now } = snapshot
+  const { isAnnounced, isReminded, unreached = 0 } = files.mails ?? {}
+  const isOver = slowest !== undefined && !isBeforeClosing(slowest)
   const letter = letters(snapshot)
-  if (letter === undefined || (isOver(snapshot) && !isAnnounced)) return undefined
+  if (letter === undefined || (isOver && !isAnnounced)) return undefined
   if (letter.obstacle !== undefined) return { ...letter, id: 'mail', isOptional: true }
-  if (unreached > 0 && !isOver(snapshot)) return todo('unreached')
-  if (needsReminder(snapshot)) return todo('remind')
-  return optional(isAnnounced ? done('mail') : todo('mail'))
-}
-
-function needsReminder({ slowest, members, files, now }: ElectionSnapshot): boolean {
-  if (!takesBallots(slowest) || files.lacksMailAddresses || files.mails?.isReminded) return false
-  return members.some((member) => lacksBallotsLate(member, now))
+  if (unreached > 0 && !isOver) return todo('unreached')
+  const canRemind = takesBallots(slowest) && !files.lacksMailAddresses && !isReminded
+  if (canRemind && members.some((member) => lacksBallotsLate(member, now))) return todo('remind')
+  return optional(doneIf('mail', isAnnounced))
 }
 
 /**
@@ -52,5 +48,5 @@ export const cast: TaskRule = onlyWithCodes((snapshot) => {
 
   if (!areBallotsFinal(members))
     return optional(blocked('cast', members.some(awaitsCount) ? 'held' : 'not-closed'))
-  return optional(files.mails?.isCastTold ? done('cast') : todo('cast'))
+  return optional(doneIf('cast', files.mails?.isCastTold))
 })

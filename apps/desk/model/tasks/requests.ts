@@ -9,7 +9,7 @@ import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { requestId } from '../../../office/network/queries/request-status.ts'
 import type { SignatureRequest } from '../../../office/network/queries/requests.ts'
 import {
-  done,
+  doneIf,
   type ElectionSnapshot,
   isRegistrar,
   requestsIn,
@@ -71,5 +71,5 @@ function taskOf(request: SignatureRequest, snapshot: ElectionSnapshot): TaskStat
   if (follows === undefined || (!isRegistrar(snapshot) && !files.hasDraft)) return undefined
   if (files.spareLetters?.get(id)?.state === 'void') return undefined
   if (kind === 'roll' && files.unnoticed?.includes(member.uuid)) return undefined
-  return { ...(files.followedUp?.[member.uuid]?.includes(id) ? done(follows) : todo(follows)), request }
+  return { ...doneIf(follows, files.followedUp?.[member.uuid]?.includes(id)), request }
 }

@@ -144,6 +144,7 @@ export const done = (id: TaskId): TaskStatus => ({ id, state: 'done' })
 export const passed = (id: TaskId): TaskStatus => ({ id, state: 'passed' })
 export const todo = (id: TaskId): TaskStatus => ({ id, state: 'todo' })
 
+export const doneIf = (id: TaskId, isDone: boolean | undefined): TaskStatus => (isDone ? done(id) : todo(id))
 export const optional = (task: TaskStatus, isOptional = true): TaskStatus => ({ ...task, isOptional })
 
 /** Returns a task that waits for `needed` of these people, or else only for the time `until`. */

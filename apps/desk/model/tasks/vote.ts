@@ -66,11 +66,9 @@ export function voteTasks(current: CurrentElection): VoteTasks {
 }
 
 function split(election: DeskElection, tasks: readonly ClerkTask[]): VoteTasks {
-  const due = dueTasks(election.snapshot, tasks)
-  return {
-    due: due.map((task) => ({ ...task, election })),
-    others: without(tasks, due).map((task) => ({ ...task, election })),
-  }
+  const placed = tasks.map((task) => ({ ...task, election }))
+  const due = dueTasks(election.snapshot, placed) as readonly VoteTask[]
+  return { due, others: without(placed, due) }
 }
 
 /** Whether a correction's step stands for a task. Voters hear of a correction once, when the copy is ready. */

@@ -68,7 +68,8 @@ async function reviewCorrection(
   const allotment = series && voters && allot(series, voters)
   if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, allotment))
 
-  const rows = listDifferences(originals, plannedRecords(publication.value), await loadViewLocale(texts))
+  const copies = plannedRecords(publication.value)
+  const rows = listDifferences(originals, copies, await loadViewLocale(texts))
   const reason = writeReason(texts, originals[0]!, rows)
   const plan = await planCorrection(request, edit, {
     draft,
@@ -79,7 +80,8 @@ async function reviewCorrection(
   if (plan === undefined) return leadOnward(request, edit)
 
   const frame = { title, path: PATH, fields: { election: uuid, opening: draft.opensAt } }
-  const onPaper = countPaperVoters(plan, corrected.versions)
+  // The earlier paper voters matter only if this signature covers the copy's roll.
+  const onPaper = plan.content.list === undefined ? 0 : earlierPaperVoters(copies[0]!, corrected.versions)
   const carry = form?.text('carry') ?? ''
   if (onPaper > 0 && carry !== 'yes' && carry !== 'no') return askAboutEarlierPaper(request, frame, onPaper)
 
@@ -117,10 +119,4 @@ function writeReason(texts: LocalTexts, { title }: Member, rows: readonly Differ
       before + after === '' ? [label, t.outcome] : [brief?.[0] ?? before, brief?.[1] ?? after],
     )
   return correctionReason(t.title, pairs.length > 0 ? pairs : [[title, t.outcome]])
-}
-
-/** Counts the earlier paper voters, if this signature covers the copy's roll. */
-function countPaperVoters({ content, publication }: CorrectionPlan, lineage: readonly Member[]): number {
-  if (content.list === undefined) return 0
-  return earlierPaperVoters(plannedRecords(publication)[0]!, lineage)
 }

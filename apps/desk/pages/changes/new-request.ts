@@ -17,6 +17,7 @@ import { say } from '../../../office/base/diagnostics/message.ts'
 import { userText } from '../../../office/base/format/html.ts'
 import { fieldTime } from '../../../office/base/format/local-time.ts'
 import { readTime } from '../../../office/importing/tables/times.ts'
+import { oneOf } from '../../store/lists.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { details, link, list, type PageContent } from '../frame/components.ts'
 import { drawMessage, errorHtml, errorText } from '../frame/errors.ts'
@@ -47,7 +48,7 @@ async function answerChange(visit: Visit): Promise<PageResponse> {
   const { uuid, snapshot } = election
   const t = texts.plans
   const back = [linkTo('changes', uuid), t.title] as const
-  const act = CHANGE_ACTS.find((one) => one === (form?.text('act') ?? query.act))
+  const act = oneOf(CHANGE_ACTS, form?.text('act') ?? query.act)
   if (act === undefined) return messageScreen({ title: t.title, back }, t.refused)
 
   const frame = { title: actName(texts, act), back }

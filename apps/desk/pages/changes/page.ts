@@ -1,9 +1,7 @@
 /** The page "Changes and corrections": the waiting requests, the changes that are possible, and those that were made. */
 
-import type { ChangeLocale } from '../../../../client/changes/texts.ts'
 import type { Member } from '../../../../client/group/member.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
-import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
 import { compact, without } from '../../../../core/base/lists.ts'
@@ -18,7 +16,7 @@ import { affectedBy } from '../../../office/acts/requests/subjects.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
-import { requestsOf } from '../../../office/network/queries/requests.ts'
+import { requestsOfKind } from '../../../office/network/queries/requests.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -72,11 +70,18 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
 
   const offers = await drawOffers(request, election, group, group.roster ? members : group.selected)
   const offices = await request.network!.knownOffices()
+  const drawChange = (made: ReturnType<typeof listMadeChanges>[number]): Html => {
+    const names = words.format.names(signerNames(made, offices))
+    const line = lineHtml(made.text)
+    return names === ''
+      ? line
+      : withDetailBelow(line, `${translate(say.signing.signed, texts.tag)}: ${names}`)
+  }
   const history = members
     .filter(({ changes }) => changes.length > 0)
     .map((member) => [
       members.length > 1 && paragraph(recordName(member)),
-      historyHtml(request, offices, member, words),
+      list(listMadeChanges(member, words).map(drawChange), 'rows'),
     ])
   const { outages } = wordCourse(slowest, words)
 
@@ -125,26 +130,8 @@ async function drawOffers(
     hasSeat && selected.some(takesVoterChanges) && linkToPage('spares', uuid, texts.spares.title),
     ...changes.map((act) => link(linkTo('change', uuid, { act }), actName(texts, act))),
     hasSeat && awaitsTotals(slowest!) && taskLink(texts, 'totals', uuid),
-    hasSeat &&
-      requestsOf(selected, now).some(({ kind }) => kind === 'release') &&
-      taskLink(texts, 'release', uuid),
+    hasSeat && requestsOfKind('release', selected, now).length > 0 && taskLink(texts, 'release', uuid),
     correctionsHtml(request, election, (await loadVote(request, uuid))?.corrections),
     lacksBallots && withDetailBelow(actName(texts, 'close'), texts.meeting.tooFew({ count: leastVoters })),
   ])
-}
-
-function historyHtml(
-  { texts }: DeskPageRequest,
-  offices: CertifiedGenesis,
-  member: Member,
-  words: ChangeLocale,
-): Html {
-  const rows = listMadeChanges(member, words).map((made) => {
-    const names = words.format.names(signerNames(made, offices))
-    const line = lineHtml(made.text)
-    return names === ''
-      ? line
-      : withDetailBelow(line, `${translate(say.signing.signed, texts.tag)}: ${names}`)
-  })
-  return list(rows, 'rows')
 }

@@ -7,6 +7,7 @@ import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { whyNoRecord } from '../../model/load-election.ts'
+import type { TaskId } from '../../model/tasks/task.ts'
 import { actPage } from '../elections/election-page.ts'
 import { signingAt } from '../ending/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -54,4 +55,9 @@ export function signRequest(
   more?: Partial<ActSigning<AnyPlan>>,
 ): Promise<PageResponse> {
   return signAct(visit, { ...signingAt(visit.path, visit.election, plan, fields), ...more }, visit.form)
+}
+
+/** Returns the title of a page that has the name of a task. */
+export function nameTask(id: TaskId): (texts: DeskPageRequest['texts']) => string {
+  return (texts) => texts.elections.tasks[id]
 }

@@ -10,9 +10,9 @@ import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 export const closePage: DeskPage = {
   path: 'close',
   needsNoNetwork: true,
-  show: async (request) => ({
-    title: request.texts.closing.close,
-    body: postForm('close', button(request.texts.closing.close)),
+  show: async ({ texts: { closing } }) => ({
+    title: closing.close,
+    body: postForm('close', button(closing.close)),
   }),
   submit: async (request, form) => {
     if (request.work.isRunning && form.does !== 'anyway') {

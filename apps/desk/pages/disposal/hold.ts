@@ -8,7 +8,7 @@ import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { listHolderOffices } from '../../model/tasks/ending.ts'
 import { wordReasonError } from '../changes/parts.ts'
-import { groupActPage, type Visit } from '../changes/visit.ts'
+import { groupActPage, nameTask, type Visit } from '../changes/visit.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { heading, type PageContent, paragraph } from '../frame/components.ts'
 import { electionForm, field, hidden } from '../frame/fields.ts'
@@ -18,12 +18,9 @@ import { signAct } from '../frame/signing.ts'
 import { type DeskPage, type FieldErrors, hasErrors, linkTo, type PageResponse } from '../page.ts'
 import { errorsIn } from '../refusals.ts'
 
-export const holdPage: DeskPage = groupActPage(
-  'disposal-hold',
-  (texts) => texts.elections.tasks.disposal,
-  answerHold,
-  ['disposal'],
-)
+export const holdPage: DeskPage = groupActPage('disposal-hold', nameTask('disposal'), answerHold, [
+  'disposal',
+])
 
 async function answerHold(visit: Visit): Promise<PageResponse> {
   const { texts, network, election, form, path, title } = visit

@@ -4,7 +4,7 @@ import type { Member } from '../../../../client/group/member.ts'
 import { flatMapAsync } from '../../../../core/base/lists.ts'
 import { fetchHeldMembers } from '../../../office/acts/disposal/hold.ts'
 import { uuidsOf } from '../../../office/network/queries/records.ts'
-import { deleteBallotCopies, findBallotCopies } from '../../model/disposal.ts'
+import { areDisposed, deleteBallotCopies, findBallotCopies } from '../../model/disposal.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { findFoldersToClear } from '../../model/safekeeping/deletion.ts'
 import { findFileGroups } from '../../store/afterwards.ts'
@@ -33,8 +33,7 @@ export const copiesPage: DeskPage = actPage('disposal-copies', async (request, e
   const t = texts.disposal
   const members = election.slowest ? await fetchHeldMembers(await network!.client(), uuid) : []
   const ids = listFolderIds(election, members)
-  const paths =
-    members.length > 0 && members.every(({ isDisposed }) => isDisposed) ? findBallotCopies(request, ids) : []
+  const paths = members.length > 0 && areDisposed(members) ? findBallotCopies(request, ids) : []
   if (form && paths.length > 0) await deleteBallotCopies(request, ids)
   if (form || paths.length === 0) return goToPage('disposal', uuid)
 
@@ -75,10 +74,7 @@ export async function drawOwnFiles(
     list(
       [
         ...groups.map((id) => link(linkTo('destroy', uuid, { what: id }), places[id].name)),
-        hasCopies &&
-          (members.every(({ isDisposed }) => isDisposed)
-            ? linkToPage('disposal-copies', uuid, t.copies)
-            : t.copies),
+        hasCopies && (areDisposed(members) ? linkToPage('disposal-copies', uuid, t.copies) : t.copies),
       ],
       'rows',
     ),

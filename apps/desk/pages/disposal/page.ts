@@ -11,27 +11,23 @@ import { say } from '../../../office/base/diagnostics/message.ts'
 import { isFailure } from '../../../office/base/error.ts'
 import { userText } from '../../../office/base/format/html.ts'
 import { verifyKeptFiles } from '../../../office/documents/report/kept-dossier.ts'
-import { checkedDossiers, findFreshDossier } from '../../model/disposal.ts'
+import { areDisposed, checkedDossiers, findFreshDossier } from '../../model/disposal.ts'
 import { wordReasonError } from '../changes/parts.ts'
-import { groupActPage, signRequest, type Visit } from '../changes/visit.ts'
+import { groupActPage, nameTask, signRequest, type Visit } from '../changes/visit.ts'
 import { type PendingRequests, pendingRequestsFor, signedHtml } from '../ending/parts.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { block, facts, type PageContent, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { choices, electionFileForm, field } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
-import { goToPage, submitRow } from '../frame/patterns.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPage, type FieldErrors, hasErrors, linkTo, type PageResponse } from '../page.ts'
 import { errorsIn } from '../refusals.ts'
 import { drawHoldForm, reasonField } from './hold.ts'
 import { drawOwnFiles } from './own-files.ts'
 
-export const disposalPage: DeskPage = groupActPage(
-  'disposal',
-  (texts) => texts.elections.tasks.disposal,
-  answer,
-)
+export const disposalPage: DeskPage = groupActPage('disposal', nameTask('disposal'), answer)
 
 /** A visit with all elections that a disposal reaches. */
 interface DisposalVisit extends Visit {
@@ -44,7 +40,7 @@ async function answer(plain: Visit): Promise<PageResponse> {
   const { texts, network, election, form, query, title } = plain
   const { uuid, snapshot } = election
   try {
-    const vote = await fetchDisposalGroup({ client: await network!.client(), trust: network!.trust }, uuid)
+    const vote = await fetchDisposalGroup(await network!.connection(), uuid)
     const offer = offerOf(() => checkDisposal(vote, snapshot))
     const asked = pendingRequestsFor('dispose', vote.members, election)
     const visit = { ...plain, vote, offer, asked }
@@ -71,7 +67,7 @@ async function drawOverview(visit: DisposalVisit, errors: FieldErrors = {}): Pro
       !isDecided && paragraph(texts.disposal.none),
       state,
       !isDecided && (await drawRequest(visit, errors)),
-      !vote.reached.every(({ isDisposed }) => isDisposed) && drawHoldForm(visit, vote.reached),
+      !areDisposed(vote.reached) && drawHoldForm(visit, vote.reached),
       isDecided && (await drawOwnFiles(visit, election, vote.reached)),
     ],
   }
@@ -132,16 +128,17 @@ async function takeEvidence(visit: DisposalVisit, form: SubmittedForm): Promise<
   if (hasErrors(errors)) return drawOverview(visit, errors)
 
   const checked = checkedDossiers(network!)
+  const pageUrl = linkTo('disposal', election.uuid)
   checked.delete(election.uuid)
-  work.forget(linkTo('disposal', election.uuid))
+  work.forget(pageUrl)
   if (keeps === 'no') return sign(visit, 'none', reason)
 
-  await work.begin(linkTo('disposal', election.uuid), async (reporter) => {
+  await work.begin(pageUrl, async (reporter) => {
     const kept = files.map(({ name, bytes }) => ({ name, content: bytes }))
     const dossier = await verifyKeptFiles(kept, { records: vote.records, trust: network!.trust, reporter })
     checked.set(election.uuid, { dossier, reason, time: Date.now() })
   })
-  return goToPage('disposal', election.uuid)
+  return { goTo: pageUrl }
 }
 
 /** Takes the form of the signing page. It names a dossier only by its hash, so the desk must have verified that. */

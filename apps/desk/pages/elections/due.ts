@@ -1,6 +1,6 @@
 /** Draws the tasks that need action now: what must happen, who must act, by when, and one button. */
 
-import { compact } from '../../../../core/base/lists.ts'
+import { compact, mapAsync } from '../../../../core/base/lists.ts'
 import { hasCountBegun, isBeforeClosing } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { wordAct } from '../../../office/acts/requests/overview.ts'
@@ -36,11 +36,11 @@ export async function dueHtml(
   tasks: readonly VoteTask[],
   named: NamedTimes = new Set(),
 ): Promise<Html> {
-  const rows = tasks.map(async (task) => [
+  const rows = await mapAsync(tasks, async (task) => [
     await drawTask(request, { vote, tasks, named }, task),
     exitsHtml(request, task),
   ])
-  return list(await Promise.all(rows), 'rows', { id: 'due' })
+  return list(rows, 'rows', { id: 'due' })
 }
 
 /** The due tasks of a vote, and the times that the page has named. */

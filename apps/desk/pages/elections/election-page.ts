@@ -66,8 +66,7 @@ export function electionPage(page: ElectionPage): DeskPage {
 
   const show: DeskPage['show'] = async (request) => {
     const uuid = request.query.election ?? ''
-    const working = waitsFor.map((one) => workingScreen(request, linkTo(one, uuid)))
-    const progress = working.find(Boolean)
+    const progress = waitsFor.map((one) => workingScreen(request, linkTo(one, uuid))).find(Boolean)
     return progress
       ? { ...progress, subject: subjects.get(uuid) }
       : withElection(request, uuid, path, page.show)

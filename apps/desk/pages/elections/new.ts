@@ -99,19 +99,17 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     const from = form.text('from')
     const content = from === '' ? await beginDraft(request, form) : await copyDraft(request, form, election)
     if (content === undefined) return goToPage('new', { from })
-    const organiser = content.organiser ?? (await copyOrganiser(request, election))
+    // By default, a draft gets the desk's name, logo and colour, if the network can publish them.
+    const organiser =
+      content.organiser ??
+      (await carryOrganiser(await loadOwnOrganiser(request.folder), {
+        from: request.folder.path,
+        to: election.path,
+      }))
     const printer = (await loadPrinters(request, content)).chosen || undefined
     await election.draft.change(() => ({ ...content, organiser, printer, uuid: election.uuid }))
   }
   return goToPage('draft', election.uuid)
-}
-
-/** Copies the desk's name, logo and colour for a new draft, if the network can publish them. */
-async function copyOrganiser(
-  request: DeskPageRequest,
-  { path }: ElectionFolder,
-): Promise<DraftContent['organiser']> {
-  return carryOrganiser(await loadOwnOrganiser(request.folder), { from: request.folder.path, to: path })
 }
 
 async function beginDraft(request: DeskPageRequest, form: SubmittedForm): Promise<DraftContent> {
@@ -140,20 +138,14 @@ async function copyDraft(
     ...draft,
     ...unnamed,
     ...officers,
-    ...withoutTimes(draft),
+    opensAt: '',
+    closesAt: '',
+    paperPlace: undefined,
+    earliestClosing: draft.earliestClosing && '',
+    latestClosing: draft.latestClosing && '',
     eligible: undefined,
     // The form does not show a deadline, and it would let the count begin without the paper totals.
     releaseWithin: undefined,
     corrects: undefined,
-  }
-}
-
-function withoutTimes({ earliestClosing, latestClosing }: DraftContent): Partial<DraftContent> {
-  return {
-    opensAt: '',
-    closesAt: '',
-    paperPlace: undefined,
-    earliestClosing: earliestClosing && '',
-    latestClosing: latestClosing && '',
   }
 }

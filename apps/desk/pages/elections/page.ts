@@ -21,6 +21,7 @@ import { isCorrectable } from '../../../office/acts/standing.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import type { ListedElection } from '../../../office/network/queries/members.ts'
+import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
@@ -78,17 +79,17 @@ export const electionsPage: DeskPage = {
     const published = await withLatestCopies(network!, elections)
     const outlines = await readListedGroups(network!, elections)
     const entries = entriesOf(published, outlines)
-    const known = new Set([
-      ...[...elections, ...published].map(({ uuid }) => uuid),
-      ...entries.map(({ id }) => id),
-    ])
+    const known = new Set([...uuidsOf([...elections, ...published]), ...entries.map(({ id }) => id)])
 
     const local = without(await electionsIn(folder), known)
     const old = reading.omitted > 0 ? await findOldVotes(folder, network!, local, known) : []
     const unfinished = old.map(({ id, name }) =>
       name === undefined ? undefined : drawRow(id, name, t.tasks['put-away']),
     )
-    const unsent = local.filter((uuid) => !old.some(({ id }) => id === uuid))
+    const unsent = without(
+      local,
+      old.map(({ id }) => id),
+    )
     const drafts = await mapAsync(unsent, (uuid) => drawDraftRow(request, uuid))
 
     const authors = await loadAuthors(network!, published)
@@ -186,7 +187,7 @@ async function loadBusyVotes(
   const rank = (one: ListedElection): number =>
     2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
   const newest = sortBy(elections, rank).slice(-REQUESTS_READ_MAX)
-  const members = await desk.network!.knownMembers(newest.map(({ uuid }) => uuid))
+  const members = await desk.network!.knownMembers(uuidsOf(newest))
   const busy = members.filter(
     (one) => isBeforeCount(one) || isCorrectable(one, desk.now) || requestsOf([one], desk.now).length > 0,
   )

@@ -76,12 +76,12 @@ function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
   const members = liveAmong(election.members).filter(({ roll, isVotedOn }) => roll !== undefined && isVotedOn)
   const rows = members.map((member): LabelledValue => {
     const turnout = turnoutOfMember(member)
-    const isBegun = turnout.hasBegun
-    const figure = isBegun ? formatTurnout(texts, turnout) : texts.papers.voters({ count: turnout.voters })
+    const { hasBegun, voters } = turnout
+    const figure = hasBegun ? formatTurnout(texts, turnout) : texts.papers.voters({ count: voters })
     const quorum = quorumText(texts, election, member)
     const value = quorum === undefined ? figure : html`${figure}<br>${strong(quorum)}`
     if (election.papers) return [recordName(member), value]
-    return [isBegun ? texts.voting.voted : texts.elections.mayVote, value]
+    return [hasBegun ? texts.voting.voted : texts.elections.mayVote, value]
   })
 
   const further = rows.slice(TURNOUTS_SHOWN_MAX)

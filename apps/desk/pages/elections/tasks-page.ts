@@ -1,6 +1,7 @@
 /** An election's one page: its state and turnout, the next step, and the ways to its voters, changes and result. */
 
 import type { Member } from '../../../../client/group/member.ts'
+import { without } from '../../../../core/base/lists.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
@@ -40,7 +41,7 @@ import {
 } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { button, electionForm } from '../frame/fields.ts'
-import { goToPage, linkLine, linkToPage } from '../frame/patterns.ts'
+import { goToPage, linkLine } from '../frame/patterns.ts'
 import { about } from '../frame/subject.ts'
 import { showPart } from '../frame/view.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
@@ -134,7 +135,8 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
   const isOpen = ({ state, isOptional, awaited }: VoteTask): boolean =>
     state === 'todo' ? !isOptional : awaited !== undefined
   const obstacles = LASTING_OBSTACLES.filter((one) => others.some(({ obstacle }) => obstacle === one))
-  const open = others.filter((task) => isOpen(task) && !isResult(task))
+  const listed = others.filter((task) => !isResult(task))
+  const open = listed.filter(isOpen)
   return {
     title,
     back,
@@ -152,11 +154,7 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
         'tasks',
       ),
       drawWays(request, election, [...due, ...others]),
-      drawOtherTasks(
-        request,
-        election,
-        others.filter((task) => !isOpen(task) && !isResult(task)),
-      ),
+      drawOtherTasks(request, election, without(listed, open)),
       member && (await drawWidgetLines(request, election.voteId)),
     ],
   }
@@ -248,16 +246,17 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
   const t = texts.elections
   const rows = new Map<string, Html>()
   for (const task of tasks) {
-    const name = taskName(texts, vote, task)
     const address = addressOf(task.election, task)
     if (address !== undefined)
-      rows.set(address, rowLink(address, name, task.state === 'done' ? t.states.done : ''))
+      rows.set(
+        address,
+        rowLink(address, taskName(texts, vote, task), task.state === 'done' ? t.states.done : ''),
+      )
   }
 
-  const evidence = linkToPage('enrolment', uuid, texts.enrolment.bringTitle)
   const content = [
     rows.size > 0 && list([...rows.values()], 'tasks'),
-    mayLogIn(snapshot) && paragraph(evidence),
+    mayLogIn(snapshot) && linkLine('enrolment', uuid, texts.enrolment.bringTitle),
     slowest &&
       isRegistrar(snapshot) &&
       linkParagraph(linkTo('register', uuid, { view: 'plain' }), texts.plainFiles),

@@ -21,7 +21,7 @@ export const declarationPage: DeskPage = electionPage({ path: 'declaration', sho
 export const declarationFilePage: DeskPage = electionPage({
   path: 'declaration-file',
   show: async (request, election) => {
-    if (declaredAt(jointMembers(election.snapshot)) === 0) return unknownElection(request)
+    if (declaredAt(jointMembers(election)) === 0) return unknownElection(request)
     const vote = wholeVoteOf(request, election)
     const page = await declarationFile(vote.id, await request.network!.connection(), request.texts.tag)
     return { ...printable(page), saveAs: downloadName(vote, '-declaration.html') }

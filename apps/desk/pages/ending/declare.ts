@@ -5,17 +5,18 @@ import type { GroupModel } from '../../../../client/group/model.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
 import { compact, countWhere, includesAny } from '../../../../core/base/lists.ts'
 import { planSignature } from '../../../office/acts/cosign.ts'
-import { contestsOf, narrowToContests } from '../../../office/acts/declaration/contests.ts'
+import { contestsOf } from '../../../office/acts/declaration/contests.ts'
 import { listDecisiveSealed, planDeclaration } from '../../../office/acts/declaration/declaration.ts'
 import { listContests } from '../../../office/acts/declaration/view.ts'
 import { offerOf } from '../../../office/acts/offer.ts'
 import { findOffer } from '../../../office/acts/offers.ts'
 import { requireSeat } from '../../../office/acts/requests/faults.ts'
+import { narrowGroup } from '../../../office/acts/requests/subjects.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Problem } from '../../../office/base/diagnostics/problem.ts'
 import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { idOf } from '../../../office/network/queries/request-status.ts'
-import { requestsOf } from '../../../office/network/queries/requests.ts'
+import { requestsOfKind } from '../../../office/network/queries/requests.ts'
 import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
@@ -53,7 +54,7 @@ async function answerDeclaration(visit: Visit): Promise<PageResponse> {
   const { texts, election, group, form, query, title, signer, now } = visit
   const { uuid, snapshot } = election
   const { members } = group
-  const due = requestsOf(members, now).filter(({ kind }) => kind === 'declare')
+  const due = requestsOfKind('declare', members, now)
   if (due.length === 0 && declaredAt(members) > 0) return goToPage('declaration', uuid)
   // The form for uncertain ballots leads to the sealed ones that are in the way.
   const offer = findOffer('declare', group, snapshot)
@@ -109,7 +110,10 @@ function isReady({ status, lacksPaperTotals }: Member): boolean {
 
 /** Leaves out the papers that the clerk has put off, unless no other one can be declared. */
 function selectDue(group: GroupModel, { later }: Pick<LotEntries, 'later'>): GroupModel {
-  const due = narrowToContests(group, (contest) => !includesAny(later, uuidsOf(contest)))
+  const due = narrowGroup(
+    group,
+    group.contests.filter((contest) => !includesAny(later, uuidsOf(contest))).flat(),
+  )
   return due.members.some(isReady) ? due : group
 }
 

@@ -32,7 +32,7 @@ import { mergeProblems, type Problem } from '../../../office/base/diagnostics/pr
 import { html, userText } from '../../../office/base/format/html.ts'
 import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { idOf } from '../../../office/network/queries/request-status.ts'
-import { requestsOf } from '../../../office/network/queries/requests.ts'
+import { requestsOf, requestsOfKind } from '../../../office/network/queries/requests.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { registersOf } from '../../model/paper/carried.ts'
@@ -43,9 +43,10 @@ import { fetchVotersHome } from '../../model/spares.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { leavesOutPapers } from '../../model/tasks/requests.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
+import { oneOf } from '../../store/lists.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { groupActPage, signRequest, type Visit } from '../changes/visit.ts'
+import { groupActPage, nameTask, signRequest, type Visit } from '../changes/visit.ts'
 import { taskLink } from '../elections/task-parts.ts'
 import { details, heading, list, type PageContent, paragraph, subheading } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
@@ -69,15 +70,11 @@ import { drawLapsed } from '../polling/retract.ts'
 import { drawCheckedName } from '../polling/search.ts'
 import { pendingRequestsFor, signedHtml } from './parts.ts'
 
-export const releasePage: DeskPage = groupActPage(
-  'release',
-  (texts) => texts.elections.tasks.release,
-  answerRelease,
-)
+export const releasePage: DeskPage = groupActPage('release', nameTask('release'), answerRelease)
 
 export const countOthersPage: DeskPage = groupActPage(
   'count-others',
-  (texts) => texts.elections.tasks['count-others'],
+  nameTask('count-others'),
   answerForOthers,
 )
 
@@ -136,7 +133,7 @@ async function answerForOthers(visit: Visit): Promise<PageResponse> {
 }
 
 function listDue(members: readonly Member[], now: number): readonly Member[] {
-  return requestsOf(members, now).flatMap(({ kind, member }) => (kind === 'release' ? member : []))
+  return requestsOfKind('release', members, now).map(({ member }) => member)
 }
 
 type Planner = (facts: ReleaseOptions) => ReleasePlan
@@ -156,7 +153,7 @@ async function planWithChecks(
   const facts = await loadFacts(visit, group)
   if ('obstacle' in facts) return { title, body: facts.obstacle }
 
-  const earlierPaper = (['struck', 'void'] as const).find((answer) => answer === form?.text('earlierPaper'))
+  const earlierPaper = oneOf(['struck', 'void'] as const, form?.text('earlierPaper'))
   const plan = makePlan({ ...facts, earlierPaper, now })
   const { revocation } = plan
   if (revocation?.isSigned)

@@ -10,7 +10,7 @@ import { planSuccession, readDecisions } from '../../../office/acts/succession.t
 import { html, userText } from '../../../office/base/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { groupActPage, signRequest, type Visit } from '../changes/visit.ts'
+import { groupActPage, nameTask, signRequest, type Visit } from '../changes/visit.ts'
 import { paragraph } from '../frame/components.ts'
 import { errorText } from '../frame/errors.ts'
 import { choices, electionForm } from '../frame/fields.ts'
@@ -19,11 +19,7 @@ import { type DeskPage, linkTo, type PageResponse } from '../page.ts'
 import { linkParagraph } from '../parts.ts'
 import { pendingRequestsFor, signedHtml } from './parts.ts'
 
-export const successorPage: DeskPage = groupActPage(
-  'successor',
-  (texts) => texts.elections.tasks.successor,
-  answerSuccession,
-)
+export const successorPage: DeskPage = groupActPage('successor', nameTask('successor'), answerSuccession)
 
 const keyOf = ({ office, leaving, joining }: Omit<SuccessionAct, 'kind'>): string =>
   [office, toHex(leaving), toHex(joining)].join()
@@ -33,7 +29,7 @@ async function answerSuccession(visit: Visit): Promise<PageResponse> {
   const { uuid, snapshot } = election
   const t = texts.successor
   // Unlike the list of tasks, this page also offers the seats that only a disposal needs.
-  const read = await readDecisions({ client: await network!.client(), trust: network!.trust })
+  const read = await readDecisions(await network!.connection())
   const decisions = { ...read, height: Infinity }
   const genesis = await network!.knownOffices()
   const offer = findOffer('successor', group, { ...snapshot, decisions, genesis })

@@ -70,14 +70,14 @@ export async function drawMotion(texts: Texts, motion: Motion): Promise<PageCont
 /** Says why the count of a motion waits or has failed, and leads to the registrars' remedy. */
 async function drawWait(texts: Texts, motion: Motion): Promise<PageContent> {
   const { wait, failure } = wordCourse(motion, await loadChangeLocale(texts, motion))
-  const election = motion.uuid
+
   const remedy = hasTooFewBallots(motion)
     ? linkButton(
-        linkTo('change', election, { act: 'cancel' }),
+        linkTo('change', motion.uuid, { act: 'cancel' }),
         translate(say.motion.cancel, texts.tag),
         'secondary',
       )
-    : sideButton('release', election, texts.elections.tasks.release)
+    : sideButton('release', motion.uuid, texts.elections.tasks.release)
   return [isolatedParagraphs([...wait, ...failure]), motion.status === 'closed' && paragraph(remedy)]
 }
 

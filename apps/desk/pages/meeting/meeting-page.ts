@@ -10,7 +10,7 @@ import { type Meeting, meetingOf } from '../../../office/acts/meeting/acts.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../office/acts/plan.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../../../office/acts/requests/disclosure.ts'
 import { type UnreportedAct, wordView } from '../../../office/acts/view.ts'
-import { isFailure } from '../../../office/base/error.ts'
+import { ignoring } from '../../../office/base/error.ts'
 import type { SigningSession } from '../../../office/network/session.ts'
 import { beginSigning } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
@@ -126,9 +126,7 @@ export async function signMeetingAct<P extends ActPlan, Outcome>(
   const planAnew = async (client: Client): Promise<P> =>
     asked.plan(meetingOf(await followMeeting(client, meeting.id, meeting)))
   // The meeting's page reports a failure, when the background work meets it.
-  const bare = await planAnew(await network!.client()).catch((error: unknown) => {
-    if (!isFailure(error)) throw error
-  })
+  const bare = await planAnew(await network!.client()).catch(ignoring())
   const seen = asked.form.text(SEEN_FIELD) || asked.shown
   const preview =
     bare && hashOfPlan(bare) === asked.shown ? await previewConsequences(visit, bare, seen, asked) : {}

@@ -61,7 +61,12 @@ export const newMeetingPage: DeskPage = {
   path: 'new-meeting',
   show: async (request) => {
     const { from, sent, draft = '' } = request.query
-    if (sent !== undefined) return drawOutcome(request, sent)
+    if (sent !== undefined) {
+      const pageUrl = linkTo('new-meeting', { sent })
+      if (request.work.at(pageUrl)?.state === 'failed')
+        return { title: request.texts.meeting.new, body: workReport(request, pageUrl) }
+      return workingScreen(request, pageUrl) ?? goToPage('election', sent)
+    }
 
     const stored = isUuid(draft) && (await folderOf(request, draft).draft.read()).meeting
     if (stored) {
@@ -226,14 +231,14 @@ async function review(
   const now = Math.min(Number(form.text('at')) || request.now, request.now)
   const context = await planContext(request, file, request.folder.path)
   const plan = planMeeting(file, { ...context, now, newUuid: () => form.text('election') })
-  const draft = plan.content.drafts[0]!
-  const next = linkTo('new-meeting', { sent: draft.uuid })
+  const { uuid } = plan.content.drafts[0]!
+  const next = linkTo('new-meeting', { sent: uuid })
 
   if (request.work.isRunningAt(next)) return { goTo: next }
-  if ((await request.network!.election(draft.uuid)).value) {
+  if (await request.network!.member(uuid)) {
     // The desk may have stopped just after publishing. Only a submitted form changes files.
-    if (!request.query.review) await finishDraft(request, form, draft.uuid)
-    return goToPage('publish-files', draft.uuid)
+    if (!request.query.review) await finishDraft(request, form, uuid)
+    return goToPage('publish-files', uuid)
   }
 
   const fields = { ...typedIn(form), at: `${now}` }
@@ -245,7 +250,7 @@ async function review(
     request,
     {
       act: PUBLICATION,
-      onSigned: () => finishDraft(request, form, draft.uuid),
+      onSigned: () => finishDraft(request, form, uuid),
       plan: { ...plan, voters: voters || undefined },
       more,
       path: 'new-meeting',
@@ -266,11 +271,4 @@ async function finishDraft(request: DeskPageRequest, form: SubmittedForm, roster
   if ((await folder.draft.read()).meeting === undefined) return
   await copyVoters(folder, published)
   await deleteDraft(request.folder, folder, [])
-}
-
-function drawOutcome(request: DeskPageRequest, sent: string): PageResponse {
-  const pageUrl = linkTo('new-meeting', { sent })
-  if (request.work.at(pageUrl)?.state === 'failed')
-    return { title: request.texts.meeting.new, body: workReport(request, pageUrl) }
-  return workingScreen(request, pageUrl) ?? goToPage('election', sent)
 }

@@ -1,6 +1,5 @@
 /** The page of the chair and the registrars during a meeting. It follows the network by itself. */
 
-import { memberOf } from '../../../../client/group/member.ts'
 import { writeLink } from '../../../../client/links.ts'
 import { currentMotion, isOnFloor } from '../../../../client/queries/motions.ts'
 import { utf8 } from '../../../../core/base/bytes.ts'
@@ -18,7 +17,7 @@ import {
 import { MOTION, viewMotionRequests } from '../../../office/acts/meeting/view.ts'
 import { offerOf } from '../../../office/acts/offer.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
-import { requestsOf } from '../../../office/network/queries/requests.ts'
+import { requestsOf, requestsOfKind } from '../../../office/network/queries/requests.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/codes/motion-rolls.ts'
 import { UNLOCKED_MS } from '../../limits.ts'
 import { folderOf, presentSettings } from '../../model/desk.ts'
@@ -79,8 +78,7 @@ async function drawMeeting(visit: MeetingVisit, errors: FieldErrors = {}): Promi
   const { motions, uuids } = meeting
   const t = texts.meeting
   const pageUrl = linkTo('meeting', uuid)
-  const current = currentMotion(motions)
-  const motion = current && memberOf(current)
+  const motion = currentMotion(motions) as Motion | undefined
 
   const { hall } = await loadResults(texts.tag)
   const stages = { ...hall.stages, ...t.stages }
@@ -186,7 +184,7 @@ function wordingLinks({ texts, meeting, uuid }: MeetingVisit, motion: Motion | u
 function endingLinks({ texts, now, meeting: { motions }, uuid, isOver }: MeetingVisit): PageContent {
   const { tasks } = texts.elections
   const kind = isOver ? undefined : 'secondary'
-  if (requestsOf(motions, now).some(({ kind }) => kind === 'declare'))
+  if (requestsOfKind('declare', motions, now).length > 0)
     return buttonLine('declare', uuid, tasks['declare-all'], kind)
   return declaredAt(motions) > 0 && buttonLine('declaration', uuid, tasks.declaration, kind)
 }
@@ -235,14 +233,8 @@ async function moreLinks(visit: MeetingVisit): Promise<PageContent> {
 }
 
 async function submit(visit: MeetingVisit, form: SubmittedForm): Promise<PageResponse> {
-  const {
-    texts,
-    meeting,
-    uuid,
-    offices,
-    keys,
-    seat: { keyring },
-  } = visit
+  const { texts, meeting, uuid, offices, keys, seat } = visit
+  const seated = { ...visit, keyring: seat.keyring }
   const { does } = form
   // The file outlasts the voting codes from which this desk may have derived it.
   const motions = await loadMotions(visit, meeting)
@@ -273,17 +265,11 @@ async function submit(visit: MeetingVisit, form: SubmittedForm): Promise<PageRes
   if (does === 'handover' && motions !== undefined) {
     const files = { [MOTIONS_FILE]: utf8(motions.text) }
     return orRefuse(
-      await handoverDownload(
-        { ...visit, keyring },
-        (await loadElection(visit, uuid))!,
-        form,
-        'motions',
-        files,
-      ),
+      await handoverDownload(seated, (await loadElection(visit, uuid))!, form, 'motions', files),
     )
   }
 
-  if (does === 'bring' && !motions) await bring({ ...visit, keyring }, form)
+  if (does === 'bring' && !motions) await bring(seated, form)
   return goToPage('meeting', uuid)
 }
 

@@ -15,7 +15,6 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { requireSameQuestions } from '../../network/queries/polls.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import { electionName } from '../requests/faults.ts'
-import { narrowGroup } from '../requests/subjects.ts'
 
 /** The elections that have one verdict: the electorates of a poll, or else a single election. */
 export interface DeclaredContest {
@@ -94,12 +93,4 @@ function fitsTies(figures: ElectionFigures, { question, order }: Lot): boolean {
     used = withLot(used, { question, order: intersect(order, tie.answers) })
   }
   return used[0]?.order.length === order.length
-}
-
-/** Returns a group with only the contests that pass a test. A poll is declared only as a whole. */
-export function narrowToContests(
-  group: GroupModel,
-  isKept: (contest: readonly Member[]) => boolean,
-): GroupModel {
-  return narrowGroup(group, group.contests.filter(isKept).flat())
 }

@@ -105,12 +105,21 @@ export function planDeclaration(
   signer: RequestSigner,
   input: DeclarationInput = {},
 ): DeclarationPlan {
-  const { lots, leavesTies, acceptsDifference, reason, now = Date.now() } = input
+  const { lots, lotNames = [], leavesTies, acceptsDifference, reason, now = Date.now() } = input
   const { contests, leftOut } = findDeclarable(group, now, lots)
   const uncertain = contests.find(({ isUncertain }) => isUncertain)
   if (uncertain && !acceptsDifference) throw differenceError(uncertain, group)
   const tied = contests.find(({ ties }) => ties.length > 0)
-  if (tied && !leavesTies) throw tieError(tied, input.lotNames)
+  if (tied && !leavesTies) {
+    const { question, names } = tied.ties[0]!
+    const values = {
+      election: electionName(tied.members[0]!),
+      question: question + 1,
+      names: names.join(', '),
+    }
+    const message = say.changeError[lotNames.length === 0 ? 'tie' : 'furtherTie'](values)
+    throw new Refusal('tie-open', message, 'give-lot', { ties: [[...lotNames, ...names]] })
+  }
 
   const wishes = contests.flatMap(({ records, lots: drawn, isUncertain }) =>
     records.map((record) => ({ record, change: buildDeclaration(record, drawn, isUncertain) })),
@@ -194,13 +203,6 @@ function differenceError(contest: DeclaredContest, { addsUp, id: pollId }: Group
       lacking && 'First count the missing paper ballots, such as a late letter.',
     ]),
   )
-}
-
-function tieError({ records, ties: [tie] }: DeclaredContest, drawn: readonly string[] = []): Refusal {
-  const { question, names } = tie!
-  const values = { election: electionName(records[0]!), question: question + 1, names: names.join(', ') }
-  const message = say.changeError[drawn.length === 0 ? 'tie' : 'furtherTie'](values)
-  return new Refusal('tie-open', message, 'give-lot', { ties: [[...drawn, ...names]] })
 }
 
 /** Lists what a declaration would fix for ever, although it is unfinished. */

@@ -49,22 +49,19 @@ export function listContests(
           })
 
     // A terminal has no overview, so it shows all figures here.
-    const lines = contests.flatMap((contest) =>
-      compact([
+    const lines = contests.flatMap((contest) => {
+      // The preview is about the declaration, so it does not call the result provisional.
+      const { finality: _, ...decision } = contest.decision
+      return compact([
         contests.length > 1 && oneLine(contest.members[0]!.title),
-        indent(resultText(withoutFinality(contest.decision))),
-        ...contest.decision.questions.flatMap(({ question }, i) =>
+        indent(resultText(decision)),
+        ...decision.questions.flatMap(({ question }, i) =>
           wordLots(contest, i, locale).map((lot) => `${locale.name(question.question)}: ${lot}`),
         ),
-      ]),
-    )
+      ])
+    })
     return { drawing: drawPapers(papers, locale), lines }
   }
-}
-
-/** The preview is about the declaration, so it does not call the result provisional. */
-function withoutFinality({ finality: _, ...decision }: DecidedElection): DecidedElection {
-  return decision
 }
 
 function wordLots(

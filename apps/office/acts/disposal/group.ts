@@ -6,7 +6,7 @@ import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { allRecords } from '../../../../client/queries/group.ts'
 import { unreachable } from '../../../../core/base/assert.ts'
 import { batchesOf } from '../../../../core/base/collections.ts'
-import { mapAsync, tabulate } from '../../../../core/base/lists.ts'
+import { compact, mapAsync, tabulate } from '../../../../core/base/lists.ts'
 import { type DisposalError, findDisposalError } from '../../../../core/ledger/disposal/allowed.ts'
 import { MAX_ELECTORATES } from '../../../../core/ledger/limits.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
@@ -20,6 +20,7 @@ import { fieldTime } from '../../base/format/local-time.ts'
 import { RECORDS_AT_ONCE } from '../../base/limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import { fetchWholeModel } from '../../network/queries/members.ts'
+import { uuidsOf } from '../../network/queries/records.ts'
 import { versionIn } from '../../network/require-version.ts'
 import { rejectionError } from '../requests/faults.ts'
 import { timeAfter } from '../requests/send.ts'
@@ -78,7 +79,9 @@ export async function fetchDisposalGroup(
     records = listDisposalGroup(named, find)
   }
 
-  const drafts = records.some(hasEndedWithoutResult) ? await fetchDrafts(client) : []
+  // An election does not name a copy that still waits for its roll, so all drafts are read.
+  const listed = records.some(hasEndedWithoutResult) ? (await client.currentElections(1)).elections : []
+  const drafts = compact([...(await fetchRecords(client, uuidsOf(listed.filter(isDraft)))).values()])
   const obstacle = findDisposalError(named, find, timeAfter(time), drafts)
   const blocking = [...records, ...drafts].find(({ draft }) => draft.uuid === obstacle?.uuid) ?? named
   return {
@@ -103,12 +106,6 @@ export async function fetchRecords(
       records.set(uuid, (await unlessUnknown(client.election(uuid)))?.record),
     )
   return records
-}
-
-/** Reads all drafts, because an election does not name a copy that still waits for its roll. */
-async function fetchDrafts(client: Client): Promise<readonly ElectionRecord[]> {
-  const uuids = (await client.currentElections(1)).elections.filter(isDraft).map(({ uuid }) => uuid)
-  return [...(await fetchRecords(client, uuids)).values()].filter((record) => record !== undefined)
 }
 
 /** `blocking` is the election that is in the way, and `first` gives the time zone. */

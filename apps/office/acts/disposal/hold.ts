@@ -58,22 +58,22 @@ export function planHold(
   const t = say.disposal.refused
   const kept = vote.filter((member) => !member.isDisposed)
   if (kept.length === 0) throw new Refusal('disposed', t.disposed)
-  const own = recordsIn(kept.filter((member) => mayHold(member, office, publicKey)))
+  const own = kept.filter((member) => mayHold(member, office, publicKey))
   if (own.length === 0) throw new Refusal(`unknown-${office}`, t.notYours)
 
-  const held = own.find((record) => findStandingHold(record, publicKey))
-  const record = held ?? own[0]!
+  const held = own.find(({ record }) => findStandingHold(record, publicKey))
+  const { record, uuid } = held ?? own[0]!
   const number = countHoldsOf(record, publicKey)
   const isSettled = isLifting !== (held !== undefined)
   if (isLifting && isSettled && (number === 0 || listHolds(kept).length > 0))
-    throw new Refusal('hold-invalid', t.noHold, 'lift-by-measure', { id: record.draft.uuid })
+    throw new Refusal('hold-invalid', t.noHold, 'lift-by-measure', { id: uuid })
 
   return {
     act: 'hold',
     // Only the desk chooses a key by this, and it has no validator's key.
     office: office === 'administrator' ? office : 'registrar',
     elections: uuidsOf(kept),
-    content: { uuid: record.draft.uuid, number, isLifting, reason: checkedReason(reason) },
+    content: { uuid, number, isLifting, reason: checkedReason(reason) },
     problems: [],
     record,
     records: recordsIn(kept),

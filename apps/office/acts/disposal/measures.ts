@@ -4,7 +4,7 @@ import type { Client } from '../../../../client/connection/client.ts'
 import type { RemovableFile } from '../../../../client/queries/removable-files.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { compact, includesAny, without } from '../../../../core/base/lists.ts'
-import { type FileReference, filesOf } from '../../../../core/election/rules/appearance.ts'
+import { filesOf } from '../../../../core/election/rules/appearance.ts'
 import { companionOf, shownDraft } from '../../../../core/ledger/record/companion.ts'
 import { countHoldsOf, isDisposed } from '../../../../core/ledger/record/disposal.ts'
 import { removalsAt } from '../../../../core/ledger/record/removals.ts'
@@ -81,17 +81,14 @@ function hashesOf({ pieces }: RemovableFile): readonly string[] {
   return pieces.map(toHex)
 }
 
-function listFiles(record: ElectionRecord): readonly FileReference[] {
-  return isDisposed(record) ? [] : filesOf(companionOf(record).appearance)
-}
-
 /** Lists each part that a removal reaches. Its pieces go from every election that has them. */
 export async function fetchRemovalLines(client: Client, measure: FileRemoval): Promise<readonly string[]> {
   const removed = measure.pieces.map(toHex)
-  const uuids = (await client.elections()).elections.map(({ uuid }) => uuid)
+  const uuids = uuidsOf((await client.elections()).elections)
   const lines: string[] = []
   for (const record of compact([...(await fetchRecords(client, uuids)).values()])) {
-    if (!listFiles(record).some(({ pieces }) => includesAny(pieces, removed))) continue
+    const files = isDisposed(record) ? [] : filesOf(companionOf(record).appearance)
+    if (!files.some(({ pieces }) => includesAny(pieces, removed))) continue
     const parts = await client.removableFiles(record)
     const reached = parts.filter((part) => includesAny(hashesOf(part), removed))
     lines.push(

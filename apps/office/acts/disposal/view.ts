@@ -2,7 +2,7 @@
 
 import { memberFor } from '../../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
-import { toHex } from '../../../../core/base/bytes.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { groupBy, sumOf } from '../../../../core/base/collections.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { present } from '../../../../core/base/present.ts'
@@ -20,7 +20,15 @@ import { nameOf } from '../../network/party-names.ts'
 import { draftNames, type MemberOrRecord, toRecord } from '../../network/queries/records.ts'
 import type { AnyRequested } from '../../network/queries/request-status.ts'
 import { timeWriter } from '../draft/terms.ts'
-import { joinTexts, type Part, type Text, type View, type Viewer, zoneOfElection } from '../view.ts'
+import {
+  joinTexts,
+  type Part,
+  type Text,
+  type View,
+  type Viewer,
+  type ViewLocale,
+  zoneOfElection,
+} from '../view.ts'
 
 type Vote = readonly MemberOrRecord[]
 type Names = Pick<CertifiedGenesis, 'nameOf'>
@@ -71,7 +79,7 @@ function sayEvidence(evidence: DossierEvidence): Text {
 export function listSignatures(requests: readonly AnyRequested[]): readonly DisposalSignature[] {
   return oncePerKey(
     requests.flatMap(({ record, whole }) => {
-      const waiting = record.requests?.waiting.find(({ id }) => whole && toHex(id) === toHex(whole.id))
+      const waiting = record.requests?.waiting.find(({ id }) => whole && equalBytes(id, whole.id))
       return waiting ? listDisposalSignatures(record, waiting) : []
     }),
     ({ registrar }) => registrar,
@@ -110,16 +118,13 @@ function findSchedule(vote: Vote) {
 /** Says whether a vote is held, or when and by whom its disposal was decided. Empty if neither is so. */
 export function viewDisposalState(vote: Vote, genesis: Names & Pick<CertifiedGenesis, 'time'>): Part {
   const schedule = findSchedule(vote)
-  const sayTime =
-    (ms: number): Exclude<Text, string> =>
-    (_, locale) =>
-      timeWriter(toRecord(vote[0]!), locale)(ms)
+  const timeText = (ms: number, locale: ViewLocale): string => timeWriter(toRecord(vote[0]!), locale)(ms)
   const holds = listHolds(vote).map(
     ({ office, holder, time, reason }): Part =>
       (texts, locale) =>
         texts.disposal.state.held({
           name: locale.name(nameOf(genesis, office, holder)),
-          time: sayTime(time)(texts, locale),
+          time: timeText(time, locale),
           reason: locale.name(reason),
         }),
   )
@@ -131,11 +136,11 @@ export function viewDisposalState(vote: Vote, genesis: Names & Pick<CertifiedGen
   return [
     (texts, locale) =>
       doneAt === undefined
-        ? texts.disposal.state.scheduled({ time: sayTime(dueAt)(texts, locale), days })
-        : texts.disposal.state.done({ time: sayTime(doneAt)(texts, locale) }),
+        ? texts.disposal.state.scheduled({ time: timeText(dueAt, locale), days })
+        : texts.disposal.state.done({ time: timeText(doneAt, locale) }),
     {
       facts: [
-        [say.disposal.state.decided, sayTime(time)],
+        [say.disposal.state.decided, (_, locale) => timeText(time, locale)],
         [say.request.reason, reason],
       ],
     },

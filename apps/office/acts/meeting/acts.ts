@@ -23,12 +23,7 @@ import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure } from '../../base/error.ts'
 import { recordsIn } from '../../network/queries/records.ts'
-import {
-  awaitedBy,
-  type ChangeStatus,
-  outcomeOf,
-  waitingRequests,
-} from '../../network/queries/request-status.ts'
+import { type ChangeStatus, outcomeOf, waitingRequests } from '../../network/queries/request-status.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import { awaitElection, type SigningSession } from '../../network/session.ts'
 import { acceptedRoll, MOTIONS_FILE } from '../../register/codes/motion-rolls.ts'
@@ -37,7 +32,7 @@ import { sendDrafts } from '../draft/send-drafts.ts'
 import type { Asker, Scope } from '../offer.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import { rejectionError, requireSeat, sayFault } from '../requests/faults.ts'
-import { checkedReason, newRequest, registrarIndex } from '../requests/requests.ts'
+import { canAnswer, checkedReason, newRequest } from '../requests/requests.ts'
 import { sendRequests, withdrawDrafts } from '../requests/send.ts'
 import { despiteCopies, publishRoll, rollStatusOf, signRoll } from '../roll/roll-transactions.ts'
 import { buildMotionDraft, listUnusualTerms, type MotionWording, motionsUsedRefusal } from './drafts.ts'
@@ -273,9 +268,8 @@ async function startMotion(plan: MotionPlan, session: SigningSession): Promise<v
   let record = await signMotionRoll(plan, session)
   if (record.roll === undefined) return
 
-  if (isDraft(record)) {
+  if (isDraft(record))
     record = (await awaitElection(session, record.draft.uuid, (now) => !isDraft(now))).record
-  }
   requireChangeAllowed(record, 'open', plan.meeting.roster.time)
   await requestOnMotion(plan, session, record, 'open')
 }
@@ -287,7 +281,6 @@ export function requestsFor(
   registrar: Uint8Array,
   time: number,
 ): Readonly<Record<'signed' | 'unsigned', readonly ChangeRequest[]>> {
-  const seat = registrarIndex(record, { publicKey: registrar })
   // Ignore long-lived requests, because a third registrar could complete them much later.
   const open = waitingRequests([record], time).filter(
     ({ request, whole }) =>
@@ -295,10 +288,9 @@ export function requestsFor(
       (whole?.elections ?? 1) === 1 &&
       (kind === 'cancel' || request.expiresAt <= time + 2 * MOTION_REQUEST_MS),
   )
-  return {
-    signed: open.filter((status) => status.signers.includes(seat)).map(({ request }) => request),
-    unsigned: open.filter((status) => awaitedBy(status).includes(seat)).map(({ request }) => request),
-  }
+  const listFor = (does: 'sign' | 'retract'): readonly ChangeRequest[] =>
+    open.filter((status) => canAnswer(status, does, registrar)).map(({ request }) => request)
+  return { signed: listFor('retract'), unsigned: listFor('sign') }
 }
 
 /** Joins a request with this reason, or else makes one. The signer may not have seen any other reason. */

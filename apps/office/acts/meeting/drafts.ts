@@ -110,6 +110,7 @@ export function motionsUsedRefusal({ uuids }: MeetingProceedings): Refusal {
 /** Returns the draft of a meeting's next motion. */
 export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWording): AccompaniedDraft {
   const { record, time } = meeting.roster
+  const { series, timeZone, rules: ofRoster } = companionOf(record)
   const number = meeting.motions.length + 1
   const uuid = meeting.uuids[number - 1]
   if (uuid === undefined) throw motionsUsedRefusal(meeting)
@@ -118,7 +119,7 @@ export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWor
     readRuled({
       questions: [writtenQuestion(wording)],
       quorum: wording.quorum,
-      weightScale: companionOf(record).rules?.weightScale,
+      weightScale: ofRoster?.weightScale,
     }),
   )
   const members = eligibleOf(record)
@@ -133,7 +134,6 @@ export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWor
     opensAt: Math.min(time + MOTION_PREPARATION_MS, record.draft.closesAt - 1),
   }
 
-  const { series, timeZone } = companionOf(record)
   return orFail(
     attachCompanion(draft, {
       rules,

@@ -1,11 +1,11 @@
 /** The acts on a motion, and what their officers see: its wording as the network has it, its turnout and its requests. */
 
-import type { Member } from '../../../../client/group/member.ts'
 import { isOnFloor, type MeetingMotion, type MeetingProceedings } from '../../../../client/queries/motions.ts'
 import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import { readDescription } from '../../../../client/queries/translations.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { turnoutOf } from '../../../../client/result/model.ts'
+import { itemsAt } from '../../../../core/base/lists.ts'
 import { openRequests } from '../../../../core/ledger/changes/allowed.ts'
 import type { WithCompanion } from '../../../../core/ledger/record/companion.ts'
 import { supportersOf } from '../../../../core/ledger/record/course.ts'
@@ -24,7 +24,7 @@ export const WORDING: UnreportedAct<WordingPlan, MeetingMotion> = {
     const draft = buildMotionDraft(meeting, content.wording)
     return {
       title: say.motion.word,
-      parts: [viewWording(asElection(draft)), viewReplaced(meeting)],
+      parts: [viewWording({ record: asElection(draft) }), viewReplaced(meeting)],
       canBeUndone: true,
     }
   },
@@ -36,7 +36,7 @@ export const MOTION: UnreportedAct<MotionPlan, ChangeStatus | undefined> = {
     title: say.motion[act],
     subject: [motion.record],
     parts: [
-      viewWording(motion.record),
+      viewWording(motion),
       sayTurnout(motion),
       viewMotionRequests(motion, viewer),
       sayEffect(act, motion, roll),
@@ -47,8 +47,7 @@ export const MOTION: UnreportedAct<MotionPlan, ChangeStatus | undefined> = {
   sign: signMotion,
 }
 
-export function viewWording(motion: WithCompanion | Member): Part {
-  const election = 'record' in motion ? motion.record : motion
+export function viewWording({ record: election }: { readonly record: WithCompanion }): Part {
   const description = readDescription(election.draft.description).text
   return (_, locale) => ({ sheet: [{ description, ...wordQuestions({ election }, locale) }] })
 }
@@ -94,7 +93,7 @@ export function viewMotionRequests({ record, time }: MeetingMotion, viewer: Pick
       reason,
     } = pending.request
     if (kind !== 'open' && kind !== 'close' && kind !== 'cancel') return undefined
-    const keys = supportersOf(pending).map((seat) => registrarsOf(record)[seat]!)
+    const keys = itemsAt(registrarsOf(record), supportersOf(pending))
     return (t, locale) =>
       `${t.motion.asks[kind]({ names: sayRegistrars(viewer, keys)(t, locale) })} (${keys.length}/${record.draft.registrarThreshold}, ${locale.name(reason)})`
   })

@@ -3,11 +3,11 @@
  * in `KEY.paths` where the register of a series or of a corrected ballot paper is.
  */
 
-import { memberOf } from '../../../../client/group/member.ts'
-import type { ElectionGroup } from '../../../../client/queries/group.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { unique } from '../../../../core/base/lists.ts'
 import { hasStableCode } from '../../../../node/system/error.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import { fetchModel } from '../../network/queries/members.ts'
 import { cancelledWithSpares, requirePapers } from '../../network/queries/papers.ts'
 import { uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
@@ -22,7 +22,7 @@ export function notedRegisters(session: SigningSession, files?: readonly string[
   const { client } = session
   return {
     loadVoters: async (series, warn) => {
-      const group = await client.group(series)
+      const group = await fetchModel(client, series)
       return files ? loadVoters(session, group, files, warn) : loadNotedVoters(session, group, warn)
     },
     findUncarried: (member) =>
@@ -32,12 +32,10 @@ export function notedRegisters(session: SigningSession, files?: readonly string[
 
 async function loadNotedVoters(
   session: SigningSession,
-  group: ElectionGroup,
+  group: GroupModel,
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister | undefined> {
-  const copies = [...group.selected, ...cancelledWithSpares(group)]
-    .map(memberOf)
-    .filter(({ corrects }) => corrects)
+  const copies = [...group.selected, ...cancelledWithSpares(group)].filter(({ corrects }) => corrects)
   const files: string[] = []
   for (const id of [group.id, ...uuidsOf(copies)]) {
     const words = await loadNote(session, 'paths', id)
@@ -55,7 +53,7 @@ async function loadNotedVoters(
 
 async function loadVoters(
   session: SigningSession,
-  group: ElectionGroup,
+  group: GroupModel,
   files: readonly string[],
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister> {

@@ -51,8 +51,8 @@ export function listChecks(elections: readonly MemberOrRecord[], group: readonly
     const locale = inZoneOf(all[0]!, anyZone)
     const papers = all
       .filter(({ isVotedOn }) => isVotedOn)
-      .map(({ record }) => {
-        const own = released.find(({ draft }) => draft.uuid === record.draft.uuid)
+      .map(({ record, uuid }) => {
+        const own = released.find(({ draft }) => draft.uuid === uuid)
         return {
           ...overviewPaper(record, locale),
           ...(own ? describeChecks(own, locale) : { notes: [t.request.leftOut] }),

@@ -37,13 +37,10 @@ export function acceptDisclosure<P extends ActPlan>(
   if (words === undefined) throw new Refusal('usage', say.changeError.disclosureReason, 'give-reason')
   const reason = checkedReason(disclosureReason(words))
   const accepted = { ...plan, disclosure: { ...disclosure, reason } }
-  if (!hasRequests(plan)) return accepted
+  const { requests } = plan as Partial<AnyPlan>
+  if (!requests) return accepted
 
-  const revealing = plan.requests.filter(({ request }) => request.change.kind === disclosure.act)
-  const others = without(plan.requests, revealing)
+  const revealing = requests.filter(({ request }) => request.change.kind === disclosure.act)
+  const others = without(requests, revealing)
   return { ...accepted, requests: [...others, ...planRequests(revealing.map(toWish), reason, signer)] }
-}
-
-function hasRequests<P extends ActPlan>(plan: P): plan is P & AnyPlan {
-  return 'requests' in plan
 }

@@ -3,7 +3,7 @@
 import { changeText } from '../../../../client/changes/lines.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
-import { groupBy } from '../../../../core/base/collections.ts'
+import { groupBy, mapValues } from '../../../../core/base/collections.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
 import { shownDraft } from '../../../../core/ledger/record/companion.ts'
@@ -136,11 +136,10 @@ function changeJson(
     }
   if (kind === 'unstrike')
     return { kind, voters: change.voters.map(toHex), tickets: change.tickets.map(toHex) }
-  const plain = Object.entries(change).map(([key, value]) => [
-    key,
-    value instanceof Uint8Array ? toHex(value) : value,
-  ])
-  return { kind, ...Object.fromEntries(plain) }
+  return {
+    kind,
+    ...mapValues(change, (value: unknown) => (value instanceof Uint8Array ? toHex(value) : value)),
+  }
 }
 
 /** Returns the names of the answers that a lot orders. */

@@ -20,7 +20,7 @@ import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { isHiddenTotals } from '../../network/queries/hidden-totals.ts'
 import { describeDecisions } from '../../network/queries/later-decisions.ts'
-import { fetchWholeModel } from '../../network/queries/members.ts'
+import { fetchModel, fetchWholeModel } from '../../network/queries/members.ts'
 import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import {
   type AnyRequested,
@@ -69,7 +69,12 @@ export function changePlan<A extends WholeAct = PlanChange>(
   requireCurrentFor(requests[0]?.request.change.kind, records)
   const signed = act === 'change' ? requests : []
   if (findEndedMeeting(cancelledBy(signed))) requireMeetingCanEnd(records)
-  const hasCallers = signed.filter(hastensCount).some(({ record }) => provisionsOf(record).returnCodes)
+  // Voters with return codes lose time to call if the closing comes earlier, or the hold after an outage ends.
+  const hasCallers = signed.some(
+    ({ record, request: { change } }: AnyRequested) =>
+      (change.kind === 'close' || (change.kind === 'move' && change.to < change.from)) &&
+      provisionsOf(record).returnCodes,
+  )
 
   return {
     act,
@@ -117,11 +122,6 @@ export function withLeftOut<P extends AnyPlan>(plan: P, leftOut: AnyPlan['leftOu
     }),
   )
   return { ...plan, leftOut, problems: [...plan.problems, ...problems] }
-}
-
-/** Whether a request brings the closing forward, or ends the hold after a standstill. */
-function hastensCount({ request: { change } }: AnyRequested): boolean {
-  return change.kind === 'close' || (change.kind === 'move' && change.to < change.from)
 }
 
 /**
@@ -220,7 +220,14 @@ export async function signChange(
   session: SigningSession,
 ): Promise<readonly AnyStatus[]> {
   const { act, requests, group } = plan
-  if (group && hasPapers(group)) requireSameHolders(group, await session.client.group(group.id))
+  if (group && hasPapers(group)) {
+    // If the roll of a copy was accepted while the plan was shown, a revoked code would stay valid there.
+    const known = uuidsOf(currentRecords(group))
+    const copy = (await fetchModel(session.client, group.id)).members.find(
+      ({ uuid }) => !known.includes(uuid),
+    )
+    if (copy) throw new Refusal('plan-changed', say.changeError.newCopy({ election: electionName(copy) }))
+  }
   // A motion can have opened since the plan was made, also one that the request does not name.
   const roster = act === 'change' && findEndedMeeting(cancelledBy(requests))
   if (roster) {
@@ -238,18 +245,11 @@ export async function signChange(
   return outcomes
 }
 
-/** Fails if the roll of a copy was accepted while the plan was shown. A revoked code would stay valid there. */
-function requireSameHolders(planned: ElectionGroup, now: ElectionGroup): void {
-  const known = uuidsOf(currentRecords(planned))
-  const copy = currentRecords(now).find(({ draft }) => !known.includes(draft.uuid))
-  if (copy) throw new Refusal('plan-changed', say.changeError.newCopy({ election: electionName(copy) }))
-}
-
 /** Returns how the requests of a plan stand if nothing is left to sign or to retract; otherwise undefined. */
 export function settledOutcomes({ act, requests, fulfilled }: AnyPlan): readonly AnyStatus[] | undefined {
-  if (requests.length === 0) return fulfilled.map((request) => outcomeOf(request))
-  const outcomes = requests.map((request) => outcomeOf(request))
-  return act === 'retraction' && areMade(outcomes) ? outcomes : undefined
+  const isEmpty = requests.length === 0
+  const outcomes = (isEmpty ? fulfilled : requests).map((request) => outcomeOf<WholeAct>(request))
+  return isEmpty || (act === 'retraction' && areMade(outcomes)) ? outcomes : undefined
 }
 
 /** Whether the act of a plan is made in all the elections that were named. */

@@ -2,7 +2,7 @@
 
 import { equalBytes, utf8 } from '../../../../core/base/bytes.ts'
 import { sumOf } from '../../../../core/base/collections.ts'
-import { sortByText } from '../../../../core/base/lists.ts'
+import { sortBy, sortByText } from '../../../../core/base/lists.ts'
 import { isPlainLine } from '../../../../core/election/rules/provisions.ts'
 import { MAX_CHANGE_REASON_BYTES } from '../../../../core/ledger/limits.ts'
 import { madeChanges } from '../../../../core/ledger/record/course.ts'
@@ -80,12 +80,12 @@ function findWaitingRequest<A extends WholeAct>(
   const alike = wishes.flatMap(({ record, change }) =>
     waitingActs([record], now)
       .filter(
-        ({ request }) =>
-          isSameRegistrarAct(request.change, change) && (reason ?? request.reason) === request.reason,
-      )
-      .filter((status) => !retractorsOf(status).includes(registrarIndex(record, signer)))
-      .filter(
-        (status) => awaitedBy(status).length >= status.missing && status.whole!.elections === wishes.length,
+        (status) =>
+          isSameRegistrarAct(status.request.change, change) &&
+          (reason ?? status.request.reason) === status.request.reason &&
+          !retractorsOf(status).includes(registrarIndex(record, signer)) &&
+          awaitedBy(status).length >= status.missing &&
+          status.whole!.elections === wishes.length,
       )
       .map((status) => ({ ...status, request: { ...status.request, change } })),
   )
@@ -95,9 +95,7 @@ function findWaitingRequest<A extends WholeAct>(
       const canSign = registrarIndex(part.record, signer) >= 0 && !hasSigned(part, signer)
       return Math.max(0, part.missing - Number(canSign))
     })
-  return groupByRequest(alike)
-    .filter((parts) => parts.length === wishes.length)
-    .sort((a, b) => countMissing(a) - countMissing(b))[0]
+  return sortBy(groupByRequest(alike), countMissing).find((parts) => parts.length === wishes.length)
 }
 
 /** Makes one request for these wishes. It expires a little after `earliest` if an equal one was used before. */
@@ -107,7 +105,6 @@ export function newRequest<A extends WholeAct>(
   earliest: number,
 ): readonly RequestedChange<A>[] {
   const parts = partsOf(wishes)
-
   for (let expiresAt = earliest; ; expiresAt++) {
     const id = requestId({ parts, reason, expiresAt })
     const whole = { id, elections: parts.length }

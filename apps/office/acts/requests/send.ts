@@ -33,7 +33,7 @@ import {
 import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { pollRecord, send } from '../../network/transactions.ts'
 import { rejectionError } from './faults.ts'
-import { checkedReason, partsOf, registrarIndex, requireWithdrawable, toWish } from './requests.ts'
+import { checkedReason, partsOf, registrarIndex, requireWithdrawable } from './requests.ts'
 
 type Author = Pick<SigningSession, 'trust' | 'key'>
 
@@ -91,8 +91,12 @@ export async function sendRequests<A extends AnyRequested['request']['change']>(
 
   // Only an election in which the signer has a seat shows that the signature is final.
   const outcomes = new Map<AnyRequested, ChangeStatus<A>>()
-  for (const signing of new Set([...open, ...signings]))
-    outcomes.set(signing, await awaitOutcome(session, signing, isRetraction))
+  for (const signing of new Set([...open, ...signings])) {
+    const { record, time } = await awaitElection(session, signing.record.draft.uuid, (now) =>
+      isSettled({ ...signing, record: now }, session, isRetraction),
+    )
+    outcomes.set(signing, outcomeOf({ ...signing, record }, time))
+  }
   return signings.map((signing) => outcomes.get(signing)!)
 }
 
@@ -101,7 +105,7 @@ function joinParts(
   totals: WholeAct | undefined = findTotalsForms(parts[0]!)?.hidden,
 ): Request {
   const { reason, expiresAt } = parts[0]!.request
-  const wishes = parts.map(toWish).map((wish) => ({ ...wish, change: totals ?? wish.change }))
+  const wishes = parts.map(({ record, request }) => ({ record, change: totals ?? request.change }))
   return { parts: partsOf(wishes), reason, expiresAt }
 }
 
@@ -162,17 +166,6 @@ function isSettled(signing: AnyRequested, session: SigningSession, isRetraction:
     !isRetraction &&
     findObstacle(signing.record, signing.request.change, timeAfter(session.genesis.time)) !== undefined
   )
-}
-
-async function awaitOutcome<A extends AnyRequested['request']['change']>(
-  session: SigningSession,
-  signing: RequestedChange<A>,
-  isRetraction: boolean,
-): Promise<ChangeStatus<A>> {
-  const { record, time } = await awaitElection(session, signing.record.draft.uuid, (now) =>
-    isSettled({ ...signing, record: now }, session, isRetraction),
-  )
-  return outcomeOf({ ...signing, record }, time)
 }
 
 /** Rethrows the refusal of one of several transactions, and adds that the others may have been accepted. */

@@ -91,26 +91,26 @@ function listDecisions(records: readonly ElectionRecord[], asked: Kind): readonl
   return records
     .filter((record) => !isMeetingMotion(record))
     .flatMap((record): readonly Decision[] => [
-      ...madeChanges(record).map((made) => ({
-        record,
-        kind: made.request.change.kind,
-        time: made.time,
-        made,
-      })),
+      ...madeChanges(record)
+        // No totals can precede the move of a closing that was still to come, unless the voting was reopened.
+        .filter(
+          ({ time, request: { change } }) =>
+            !(asked === 'totals' && change.kind === 'move' && time < change.from),
+        )
+        .map((made) => ({
+          record,
+          kind: made.request.change.kind,
+          time: made.time,
+          made,
+        })),
       ...(record.unstrikes ?? []).map(({ time }) => ({ record, kind: 'unstrike', time }) as const),
       ...(['totals', 'release'] as const).flatMap((kind) => {
         const time = record.ending?.[kind]?.time
         return time === undefined ? [] : [{ record, kind, time }]
       }),
     ])
-    .filter((decision) => kinds.includes(decision.kind) && !(asked === 'totals' && isMoveWhileOpen(decision)))
+    .filter(({ kind }) => kinds.includes(kind))
     .sort((a, b) => a.time - b.time)
-}
-
-/** Whether a decision has moved a closing that was still to come. No totals can precede it without a reopening. */
-function isMoveWhileOpen(decision: Decision): boolean {
-  const change = 'made' in decision ? decision.made.request.change : undefined
-  return change?.kind === 'move' && decision.time < change.from
 }
 
 /** Describes decisions in the words of an election's history. A decision for several elections has one line. */

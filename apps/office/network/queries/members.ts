@@ -76,8 +76,7 @@ export async function readPosition(
   group: GroupModel,
   id: string,
 ): Promise<GroupPosition | undefined> {
-  const papersId = group.sharedId
-  if (id === papersId && group.missing.length === 0)
+  if (id === group.sharedId && group.missing.length === 0)
     return { group, voteId: id, holderId: id, versions: group.lineage }
   const read = group.selected.find(({ uuid }) => uuid === id)
   if (read === undefined) return undefined
@@ -89,7 +88,7 @@ export async function readPosition(
   return {
     group,
     read,
-    voteId: papersId ?? first.uuid,
+    voteId: group.sharedId ?? first.uuid,
     holderId: memberOf(holder).uuid,
     versions: [...versions.values()],
   }

@@ -3,35 +3,22 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import type { Client } from '../../../../client/connection/client.ts'
-import type { GroupModel } from '../../../../client/group/model.ts'
-import {
-  currentRecords,
-  type ElectionGroup,
-  type GroupMember,
-  readOriginals,
-} from '../../../../client/queries/group.ts'
-import type { CertifiedElection } from '../../../../client/types.ts'
+import { type CertifiedMember, memberOf } from '../../../../client/group/member.ts'
+import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
+import { type ElectionGroup, type GroupMember, readOriginals } from '../../../../client/queries/group.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { maxOf, minOf } from '../../../../core/base/collections.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { checkedJson } from '../../../../core/base/json/strict.ts'
-import { splitDescription } from '../../../../core/election/rules/companion.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
 import { type PaperSeries, requireSeries } from '../../../../core/election/rules/provisions.ts'
 import { companionOf, publishesBallots } from '../../../../core/ledger/record/companion.ts'
-import {
-  closingOf,
-  eligibleOf,
-  madeChanges,
-  openingOf,
-  provisionsOf,
-} from '../../../../core/ledger/record/course.ts'
 import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { isPollId } from '../../../../core/ledger/record/poll.ts'
-import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
 import { isSeriesId, membershipOf, memberUuid } from '../../../../core/ledger/record/series.ts'
-import { hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -40,7 +27,7 @@ import { findLookalike } from '../../importing/drafts/labels.ts'
 import { isYes } from '../../importing/drafts/provisions.ts'
 import { loadShown } from '../../importing/tables/election-json.ts'
 import { fetchModel } from './members.ts'
-import { canHaveResult, draftNames, recordsIn, recordsRead, uuidsOf } from './records.ts'
+import { canHaveResult, recordsIn, uuidsOf } from './records.ts'
 
 /** What a registrar must know of a series to make its codes. A saved file has it, too. */
 export interface PapersPlan {
@@ -90,16 +77,6 @@ export function mayNamePoll(id: string): boolean {
   return isPollId(id)
 }
 
-/** Whether a uuid may be that of a poll's electorate. */
-export function mayNameElectorate(uuid: string): boolean {
-  return pollIdIn(uuid) !== undefined
-}
-
-/** Whether an election is a ballot paper as first drafted. It then has the codes of its series. */
-export function isFirstPaper(record: ElectionRecord): boolean {
-  return companionOf(record).series?.kind === 'papers' && !isCorrectedElectionCopy(record)
-}
-
 /** Returns the member whose place an election holds or has held. */
 export function findMember({ members }: ElectionGroup, { draft }: ElectionRecord): GroupMember | undefined {
   return members.find((member) => uuidsOf(recordsIn(versionsOf(member))).includes(draft.uuid))
@@ -119,18 +96,19 @@ export async function fetchPapersAround(
 
 /** Returns the terms under which one set of codes is made for all papers. */
 export function papersPlan(group: PaperGroup): PapersPlan {
-  const spares = minOf(currentRecords(group), (record) => provisionsOf(record).spares ?? 0)
+  const { id, series, members } = modelOf(group)
+  const spares = minOf(members, ({ terms }) => terms.spares ?? 0)
   // A corrected copy can differ from the other papers, but has codes of its own then.
-  const returnCodes = group.members.some((member) => provisionsOf(versionsOf(member)[0]!.record).returnCodes)
-  return { id: group.id, series: group.series, spares, returnCodes }
+  const returnCodes = members.some(({ first }) => first.terms.returnCodes)
+  return { id, series: series as PaperSeries, spares, returnCodes }
 }
 
 /** Returns the cancelled papers and copies that gave out spares. */
-export function cancelledWithSpares({ members }: ElectionGroup): readonly CertifiedElection[] {
-  return members
-    .flatMap(versionsOf)
-    .filter(({ record }) => hasEndedWithoutResult(record))
-    .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
+export function cancelledWithSpares(group: ElectionGroup): readonly CertifiedMember[] {
+  return modelOf(group).lineage.filter(
+    (member) =>
+      hasEndedWithoutResult(member) && member.changes.some(({ request }) => 'spare' in request.change),
+  )
 }
 
 /**
@@ -139,55 +117,48 @@ export function cancelledWithSpares({ members }: ElectionGroup): readonly Certif
  * papers and real copies.
  */
 export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): void {
-  const records = recordsRead(members.filter(({ corrected }) => corrected.length === 0)).filter(canHaveResult)
-  for (const record of records) {
-    const fault = findFault(record, records)
-    if (fault === undefined) continue
-    const [name, first] = draftNames([record, records[0]!]) as [string, string]
-    throw new Refusal('papers-unlike', say.connection.papersUnlike({ name, fault, first }))
+  const papers = members
+    .flatMap(({ corrected, read }) => (corrected.length === 0 ? memberOf(read) : []))
+    .filter(canHaveResult)
+  for (const { record, title: name, terms } of papers) {
+    const { title: first, terms: firstTerms } = papers[0]!
+    const [fault] = compact([
+      isCorrectedElectionCopy(record) && 'copy',
+      !isDeepStrictEqual(terms, firstTerms) && 'terms',
+      terms.returnCodes && findLookalike(papers.map(({ title }) => title)) === name && 'name',
+    ] as const)
+    if (fault) throw new Refusal('papers-unlike', say.connection.papersUnlike({ name, fault, first }))
   }
-}
-
-function findFault(
-  paper: ElectionRecord,
-  papers: readonly ElectionRecord[],
-): 'copy' | 'terms' | 'name' | undefined {
-  if (isCorrectedElectionCopy(paper)) return 'copy'
-  if (!isDeepStrictEqual(provisionsOf(paper), provisionsOf(papers[0]!))) return 'terms'
-  return provisionsOf(paper).returnCodes && findLookalike(draftNames(papers)) === paper.draft.name
-    ? 'name'
-    : undefined
 }
 
 /** Returns the output of `election show --json`. Its times are those at which all papers are open. */
 export function papersJson(group: PaperGroup): object {
   const { id, series, spares, returnCodes } = papersPlan(group)
-  const records = currentRecords(group)
-  const live = records.filter(canHaveResult)
-  const timed = live.length > 0 ? live : records
+  const { members, live } = modelOf(group)
+  const timed = live.length > 0 ? live : members
 
   return {
     election: id,
     name: series.name,
-    description: splitDescription(timed[0]!.draft.description).text,
-    opensAt: isoTime(maxOf(timed, openingOf)),
-    closesAt: isoTime(minOf(timed, closingOf)),
-    timeZone: companionOf(records[0]!).timeZone,
+    description: timed[0]!.description,
+    opensAt: isoTime(maxOf(timed, ({ opensAt }) => opensAt)),
+    closesAt: isoTime(minOf(timed, ({ closesAt }) => closesAt)),
+    timeZone: members[0]!.timeZone,
     series,
     spares,
-    provisions: companionOf(timed[0]!).provisions,
+    provisions: companionOf(timed[0]!.record).provisions,
     // The letters say so if any paper has it. A corrected copy can differ from the others.
-    ...(live.some((record) => provisionsOf(record).oneBallot) && { oneBallot: true }),
-    ...(live.some(countsEveryBallot) && { countsEveryBallot: true }),
-    ...(live.some(publishesBallots) && { publicBallots: true }),
+    ...(live.some(({ terms }) => terms.oneBallot) && { oneBallot: true }),
+    ...(recordsIn(live).some(countsEveryBallot) && { countsEveryBallot: true }),
+    ...(recordsIn(live).some(publishesBallots) && { publicBallots: true }),
     ...(returnCodes && { returnCodes: true }),
-    papers: records.map((record) => ({
-      election: record.draft.uuid,
-      name: record.draft.name,
-      phase: record.phase,
-      status: statusOf(record),
-      ...(record.roll && { roll: toHex(record.roll.hash), voters: eligibleOf(record)?.voters }),
-      voted: record.voted,
+    papers: members.map(({ uuid, title, phase, status, roll, voters, voted }) => ({
+      election: uuid,
+      name: title,
+      phase,
+      status,
+      ...(roll && { roll: toHex(roll.hash), voters }),
+      voted,
     })),
   }
 }

@@ -10,7 +10,7 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { mayNameElectorate } from './papers.ts'
+import { mayBeElectorate } from '../../base/group-rules.ts'
 import { draftNames } from './records.ts'
 
 /**
@@ -27,7 +27,7 @@ export function descriptionMessages(group: ElectionGroup): readonly Translatable
 /** Warns a registrar if this election is part of a poll whose electorates have different descriptions. */
 export async function warnOfDescriptions(client: Client, uuid: string, reporter: Reporter): Promise<void> {
   // This spares the download of a series.
-  if (!mayNameElectorate(uuid)) return
+  if (!mayBeElectorate(uuid)) return
   const group = await asResult(client.wholeGroup(uuid))
   if (group.ok) for (const message of descriptionMessages(group.value)) warn(reporter, message)
 }

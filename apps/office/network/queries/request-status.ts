@@ -7,6 +7,7 @@ import { type Member, memberFor } from '../../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
+import { itemsAt } from '../../../../core/base/lists.ts'
 import { sha256Hex } from '../../../../core/base/sha256.ts'
 import { agreedTotals, areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
@@ -37,7 +38,7 @@ import type {
   WaitingRequest,
   WholeAct,
 } from '../../../../core/ledger/types.ts'
-import { nameOf } from '../party-names.ts'
+import { namesOf } from '../party-names.ts'
 import { type Decision, findLaterDecisions } from './later-decisions.ts'
 import { type MemberOrRecord, toRecord } from './records.ts'
 import { hasSealedBallots } from './sealed-totals.ts'
@@ -217,17 +218,14 @@ export function lapsesAt({ record, request: { expiresAt, change } }: AnyRequeste
 /** Returns the requests of these elections that can still be signed, whatever their act. */
 export function waitingActs(
   records: readonly MemberOrRecord[],
-  now: number = Date.now(),
-  group: readonly MemberOrRecord[] = records,
+  now?: number,
+  group?: readonly MemberOrRecord[],
 ): readonly AnyStatus[] {
   return listStatuses(records, now, group).filter(({ state }) => state === 'waiting')
 }
 
 /** Returns the requests for changes of plans that can still be signed. */
-export function waitingRequests(
-  records: readonly MemberOrRecord[],
-  now: number = Date.now(),
-): readonly ChangeStatus[] {
+export function waitingRequests(records: readonly MemberOrRecord[], now?: number): readonly ChangeStatus[] {
   return waitingActs(records, now).filter(isChange)
 }
 
@@ -235,11 +233,8 @@ export function waitingRequests(
  * Returns the lapsed requests whose signatures are worth taking back: outdated ones, for which a count waits, and
  * closings that more ballots can make possible.
  */
-export function dormantRequests(
-  records: readonly MemberOrRecord[],
-  now: number = Date.now(),
-): readonly AnyStatus[] {
-  return listStatuses(records, now, records).filter(({ record, state, signers, request, outdatedBy }) => {
+export function dormantRequests(records: readonly MemberOrRecord[], now?: number): readonly AnyStatus[] {
+  return listStatuses(records, now).filter(({ record, state, signers, request, outdatedBy }) => {
     const isClosing = isBeforeCount(record) && ['move', 'close'].includes(request.change.kind)
     return outdatedBy !== undefined || (state === 'lapsed' && signers.length > 0 && isClosing)
   })
@@ -247,8 +242,8 @@ export function dormantRequests(
 
 function listStatuses(
   elections: readonly MemberOrRecord[],
-  now: number,
-  group: readonly MemberOrRecord[],
+  now: number = Date.now(),
+  group: readonly MemberOrRecord[] = elections,
 ): readonly AnyStatus[] {
   const others = group.map(toRecord)
   return elections
@@ -275,15 +270,14 @@ export function awaitedBy(outcome: AnyStatus): readonly number[] {
 
 /** Names the present holders of these seats. With `time`, names those who held them then. */
 export function registrarNames(
-  election: Member | Pick<ElectionRecord, 'draft' | 'requests'>,
+  { draft, requests }: ElectionRecord,
   seats: readonly number[],
   genesis: Pick<CertifiedGenesis, 'nameOf'>,
   time: number = Infinity,
 ): readonly string[] {
-  const { draft, requests } = 'record' in election ? election.record : election
   const successions = requests?.successions.filter((succession) => succession.time < time)
   const keys = registrarsOf(successions ? { draft, requests: { ...requests!, successions } } : { draft })
-  return seats.map((seat) => nameOf(genesis, 'registrar', keys[seat]!))
+  return namesOf(genesis, 'registrar', itemsAt(keys, seats))
 }
 
 /** Names the status for people. */

@@ -36,7 +36,7 @@ import { releaseFigures, resultFigures } from '../../../../core/ledger/requests/
 import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
 import type { ChangeRequest, ElectionRecord, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
 import { includesBytes } from '../../base/lists.ts'
-import { isTooOld } from '../require-version.ts'
+import { isTooOld, servesDisposal } from '../require-version.ts'
 import { type MemberOrRecord, toRecord } from './records.ts'
 import {
   type AnyStatus,
@@ -97,7 +97,7 @@ export function requestsOf(
     .flatMap((record) =>
       isTooOld(record)
         ? hasEnded(record)
-          ? listWaitingActs(record, now).filter(servesDisposal)
+          ? listWaitingActs(record, now).filter(({ kind }) => servesDisposal(kind))
           : []
         : compact([
             findRollRequest(record),
@@ -141,18 +141,26 @@ export function awaits({ missing, awaited }: SignatureProgress, registrar: Uint8
   return missing > 0 && registrar !== undefined && includesBytes(awaited, registrar)
 }
 
+/** Returns the request for an act that has no id in the ledger. `signers` are seats. */
+function requestFor(
+  kind: SignatureRequestKind,
+  record: ElectionRecord,
+  deadline: number | undefined,
+  signers: readonly number[] = [],
+): Found {
+  return { kind, id: `${kind}-${record.draft.uuid}`, record, ...signaturesOf(record, signers, deadline) }
+}
+
 /** Of rival rolls, the one with the most signatures counts here. */
 function findRollRequest(record: ElectionRecord): Found | undefined {
-  const { draft, rolls } = record
   if (record.roll === undefined && !isDraft(record)) return undefined
 
-  const { signers = [] } = record.roll ?? sortDescending(rolls, ({ signers }) => signers.length)[0] ?? {}
+  const { signers = [] } =
+    record.roll ?? sortDescending(record.rolls, ({ signers }) => signers.length)[0] ?? {}
   const indexes = signers.map((signer) => anyRegistrarSeatOf(record, signer))
   return {
+    ...requestFor('roll', record, requestDeadline('roll', [record]), indexes),
     kind: isMeetingMotion(record) ? 'motion' : 'roll',
-    id: `roll-${draft.uuid}`,
-    record,
-    ...signaturesOf(record, indexes, requestDeadline('roll', [record])),
     ...(lacksMakerSignature(record) && { awaited: [findNamedCodeMaker(record)!] }),
     follows: companionOf(record).corrects === undefined ? undefined : 'tell-voters',
   }
@@ -161,13 +169,9 @@ function findRollRequest(record: ElectionRecord): Found | undefined {
 function findKeyRequest(record: ElectionRecord): Found | undefined {
   if (!isDraft(record) || record.roll === undefined || !lacksReturnKey(record)) return undefined
   return {
-    kind: 'return-key',
-    id: `return-key-${record.draft.uuid}`,
-    record,
-    signed: [],
+    ...requestFor('return-key', record, requestDeadline('return-key', [record])),
     awaited: [printerOf(buildCurrentDraft(record))],
     missing: 1,
-    deadline: requestDeadline('return-key', [record]),
   }
 }
 
@@ -175,12 +179,8 @@ function findKeyRequest(record: ElectionRecord): Found | undefined {
 function findStrikesRequest(record: ElectionRecord, now: number): Found | undefined {
   if (!canStrikeVotersOff(record) || undecidedStrikes(record) === 0) return undefined
   const lapse = record.requests?.strikes.find((strike) => now < strike.lapsesAt)?.lapsesAt
-  const signatures = signaturesOf(record, [], earliest([requestDeadline('strikes', [record]), lapse]))
   return {
-    kind: 'strikes',
-    id: `strikes-${record.draft.uuid}`,
-    record,
-    ...signatures,
+    ...requestFor('strikes', record, earliest([requestDeadline('strikes', [record]), lapse])),
     missing: 1,
   }
 }
@@ -209,14 +209,13 @@ function listChangeRequests(
       .map((waiting) => ({
         ...requestOf(waiting.request, waiting.signers),
         ...lackingIn(waiting, now),
-        waiting,
       })),
   ]
 }
 
 /** A part that has all its own signatures still lacks at least one in another election. */
-function lackingIn(waiting: AnyStatus, now: number): SignatureProgress {
-  return { ...signaturesUnder([waiting], now), missing: Math.max(1, waiting.missing) }
+function lackingIn(waiting: AnyStatus, now: number): SignatureProgress & Pick<Found, 'waiting'> {
+  return { ...signaturesUnder([waiting], now), waiting, missing: Math.max(1, waiting.missing) }
 }
 
 type EndingKind = Exclude<WholeAct, PlanChange>['kind']
@@ -233,35 +232,21 @@ function listEndingRequests(
   )
   return [
     ...asked,
-    ...due.map((kind) => {
-      const deadline = kind === 'release' ? countDeadline(record, true) : undefined
-      return {
-        kind,
-        id: `${kind}-${record.draft.uuid}`,
-        record,
-        ...signaturesOf(record, [], deadline),
-      }
-    }),
+    ...due.map((kind) =>
+      requestFor(kind, record, kind === 'release' ? countDeadline(record, true) : undefined),
+    ),
   ]
 }
 
 function listWaitingActs(record: ElectionRecord, now: number): readonly Found[] {
   return waitingActs([record], now)
     .filter((waiting) => !isChange(waiting))
-    .map((waiting) => {
-      const kind = waiting.request.change.kind as EndingKind
-      return {
-        kind,
-        id: idOf(waiting),
-        record,
-        waiting,
-        ...lackingIn(waiting, now),
-      }
-    })
-}
-
-function servesDisposal({ kind }: Found): boolean {
-  return kind === 'dispose' || kind === 'succeed'
+    .map((waiting) => ({
+      kind: waiting.request.change.kind as EndingKind,
+      id: idOf(waiting),
+      record,
+      ...lackingIn(waiting, now),
+    }))
 }
 
 /** Returns the acts for which an election waits. */
@@ -317,4 +302,13 @@ function isRevoked({ record, asked }: Found): boolean {
   return (
     asked !== undefined && 'spare' in asked.change && revocationOf(record, asked.change.spare) !== undefined
   )
+}
+
+/** Like {@link requestsOf}, for one kind of request. */
+export function requestsOfKind(
+  kind: SignatureRequestKind,
+  elections: readonly Member[],
+  now: number,
+): readonly SignatureRequest[] {
+  return requestsOf(elections, now).filter((request) => request.kind === kind)
 }

@@ -62,10 +62,9 @@ export function singleMember<E extends ElectionWithCeremony>(read?: E): GroupSel
 /** Selects all ballot papers of a series. */
 export function paperMembers(papers: ElectionGroup, sets: RollSets): GroupSelection<CertifiedMember> {
   const group = modelOf(papers)
-  const members = group.members.map(({ read }) => read)
   return {
     kind: 'papers',
-    members,
+    members: group.members.map(({ read }) => read),
     slowest: group.slowest.read,
     single: undefined,
     ...joinRolls(group, sets),

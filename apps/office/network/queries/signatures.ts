@@ -42,13 +42,13 @@ export function signaturesUnder(parts: readonly AnyRequested[], now: number): Si
     return {
       ...signaturesOf(record, signers),
       missing,
-      awaited: awaited.filter((key) => toHex(key) !== leaving),
+      awaited: awaited.filter((key) => missing > 0 && toHex(key) !== leaving),
     }
   })
 
   return {
     signed: uniqueBytes(progresses.flatMap(({ signed }) => signed)),
-    awaited: uniqueBytes(progresses.flatMap(({ awaited, missing }) => (missing > 0 ? awaited : []))),
+    awaited: uniqueBytes(progresses.flatMap(({ awaited }) => awaited)),
     missing: maxOf(progresses, ({ missing }) => missing, 0),
     deadline: minOf(parts, lapsesAt),
   }

@@ -5,6 +5,7 @@ import { mapValues } from '../../../core/base/collections.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { present } from '../../../core/base/present.ts'
 import { type TranslatableMessage, textOf } from '../base/diagnostics/message.ts'
+import { localTime } from '../base/format/local-time.ts'
 import { oneLine } from '../base/format/text.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { uuidsOf } from '../network/queries/records.ts'
@@ -61,16 +62,27 @@ function toPlainAct(offer: Offer<Partial<ChangeScope> & Scope>): PossibleAct | R
   }
 }
 
-/** Words a situation for a terminal, with a line for each act. */
+/** Words a situation for a terminal: first the possible acts, and then each reason once, with the acts that it bars. */
 export function describeSituation({ status, waitsFor, acts }: Situation): readonly string[] {
-  const lines = Object.entries(acts).map(([name, act]) => {
-    if (!act.isPossible) return `  ${name}: no, ${act.message}`
-    const range = act.closing ? `, from ${act.closing.from} to ${act.closing.to}` : ''
-    return `  ${name}: yes${range}${act.candidates ? `: ${oneLine(act.candidates.join(', '))}` : ''}`
-  })
+  const possible: string[] = []
+  const refused = new Map<string, string[]>()
+  for (const [name, act] of Object.entries(acts))
+    if (act.isPossible) possible.push(`  ${name}${describeRange(act)}`)
+    else refused.getOrInsert(act.message, []).push(name)
+
   return [
     `Status: ${status}.${waitsFor ? ` It waits for: ${waitsFor}.` : ''}`,
-    'What this officer can do now:',
-    ...lines,
+    '',
+    possible.length > 0 ? 'This officer can now:' : 'This officer can do nothing now.',
+    ...possible,
+    '',
+    'This officer cannot now:',
+    ...Array.from(refused, ([reason, names]) => `  ${names.join(', ')}: ${reason}`),
   ]
+}
+
+function describeRange({ closing, candidates }: PossibleAct): string {
+  const at = (time: string): string => localTime(Date.parse(time))
+  if (closing) return `: to a time between ${at(closing.from)} and ${at(closing.to)}`
+  return candidates ? `: ${oneLine(candidates.join(', '))}` : ''
 }

@@ -176,6 +176,10 @@ describe('changes of plans at the desk', () => {
         texts.plans.requests,
         texts.elections.awaits({ names: 'registrar 2' }),
       )
+      assertLacks(preview, officeTexts.request.repeated)
+      const again = await browser.send('change', { election, ...MOVE, reason })
+      assertShows(again, officeTexts.request.repeated)
+      assertLacks(again, officeTexts.request.ownCheck)
       const page = `request?election=${election}&request=${requestId(waiting(chain, election)[0]!)}`
       await confirm(browser, await browser.open(page), { does: 'retract' })
       assert.deepEqual(waiting(chain, election), [])
@@ -200,6 +204,7 @@ describe('changes of plans at the desk', () => {
         const withoutBallots = (await browser.open(`changes?election=${election}`)).text
         assert.deepEqual(withoutBallots.match(/(?<=act=)\w+/g), ['move', 'draft'])
         assertShows(withoutBallots, officeTexts.request.acts.close, texts.meeting.tooFew({ count: 3 }))
+        assertShows(withoutBallots, officeTexts.terms.earliest)
 
         await ask(browser, { election, ...MOVE, 'end-time': '12:00' })
         cosign(chain, election)

@@ -37,7 +37,9 @@ describe("an officer's situation", () => {
       const network = ['--genesis', join(scene.folder, 'genesis.json'), '--peer', scene.peer]
       const show = ['election', 'show', publish(scene), ...network, '--officer']
       const { stdout } = await runCommand([...show, 'administrator 1'])
-      assert.ok(stdout.includes('  draft: yes\n') && stdout.includes('  publish-roll: no'), stdout)
+      const [possible, refused] = stdout.split('This officer cannot now:')
+      assert.ok(possible!.includes('  draft\n') && refused!.includes('  publish-roll'), stdout)
+      assert.ok(refused!.includes('  word-motion, sign-motion, open-motion'), stdout)
       const { exitCode, stderr } = await runCommand([...show, 'nobody'])
       assert.ok(exitCode !== 0 && stderr.includes('"registrar 1"'), stderr)
     }))

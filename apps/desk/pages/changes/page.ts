@@ -39,7 +39,7 @@ import { translate } from '../frame/message.ts'
 import { linkToPage, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { listBelow } from '../parts.ts'
-import { actName, recordName } from '../phrases.ts'
+import { actName, recordName, timeText } from '../phrases.ts'
 import { copyHtml } from './copy.ts'
 import { courseHtml, loadChangeLocale } from './parts.ts'
 import { requestHtml, requestsIn } from './request.ts'
@@ -122,8 +122,13 @@ async function drawOffers(
 
   const { terms, isVotedOn, planned, voted } = slowest!
   const { earliest = Infinity, leastVoters = 0 } = terms.closing ?? {}
-  const lacksBallots =
-    isVotedOn && isBeforeClosing(slowest!) && earliest < planned.closesAt && voted < leastVoters
+  const canEndEarly = isVotedOn && isBeforeClosing(slowest!) && earliest < planned.closesAt
+  const closingNeeds = compact([
+    canEndEarly && voted < leastVoters && texts.meeting.tooFew({ count: leastVoters }),
+    canEndEarly &&
+      now < earliest &&
+      `${translate(say.terms.earliest, texts.tag)}: ${timeText(texts, earliest)}`,
+  ])
 
   return compact<PageContent>([
     ...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)),
@@ -132,6 +137,6 @@ async function drawOffers(
     hasSeat && awaitsTotals(slowest!) && taskLink(texts, 'totals', uuid),
     hasSeat && requestsOfKind('release', selected, now).length > 0 && taskLink(texts, 'release', uuid),
     correctionsHtml(request, election, (await loadVote(request, uuid))?.corrections),
-    lacksBallots && withDetailBelow(actName(texts, 'close'), texts.meeting.tooFew({ count: leastVoters })),
+    closingNeeds.length > 0 && withDetailBelow(actName(texts, 'close'), closingNeeds.join(' · ')),
   ])
 }

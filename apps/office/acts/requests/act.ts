@@ -15,6 +15,7 @@ import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import {
   type AnyRequested,
   type AnyStatus,
+  hasSigned,
   idOf,
   outcomeOf,
   waitingActs,
@@ -53,7 +54,7 @@ function viewRequest(plan: AnyPlan, viewer: Viewer): View {
   if (settledOutcomes(plan))
     return { title: () => 'Nothing is left to sign', subject, parts: [], canBeUndone: true }
 
-  const { title = say.request.sign, parts, ...own } = plan.view?.(viewer, plan) ?? viewChange(plan)
+  const { title = say.request.sign, parts, ...own } = plan.view?.(viewer, plan) ?? viewChange(plan, viewer)
   const reasons = unique(requests.map(({ request }) => request.reason)).filter(Boolean)
   return {
     title,
@@ -71,7 +72,7 @@ function viewRequest(plan: AnyPlan, viewer: Viewer): View {
 }
 
 /** Words a change of plans, the withdrawal of a draft, or the retraction from any request. */
-function viewChange(plan: AnyPlan): Partial<View> {
+function viewChange(plan: AnyPlan, { publicKey }: Viewer): Partial<View> {
   const { requests } = plan
   // The ledger lets one request ask for different things in its elections, so none stands for the others.
   const names: Part = (_, locale) => {
@@ -97,6 +98,8 @@ function viewChange(plan: AnyPlan): Partial<View> {
       roll ? request.share({ voted: number(record.voted), all: number(roll) }) : number(record.voted)
     return joinTexts([requests.length > 1 && record.draft.name, voted], ': ')
   })
+  const outcomes = requests.map((part) => outcomeOf(part))
+  const isRepeated = publicKey !== undefined && outcomes.every((one) => hasSigned(one, { publicKey }))
   return {
     title: say.request.acts[act],
     button: say.request.sign,
@@ -104,11 +107,12 @@ function viewChange(plan: AnyPlan): Partial<View> {
     // Only the reason announces a correction, and another registrar may have written it.
     ...(act === 'correct' && { action: say.request.acts.cancel }),
     parts: [
+      isRepeated && say.request.repeated,
       isOfVoting && act !== 'correct' && names,
       unique(acts.map((one) => say.request.effects[one === 'shorten' ? 'move' : one])),
       listSubjects(plan),
       isOfVoting && { facts: [[say.request.voted, joinTexts(turnouts, ', ')]] },
-      requests.some((part) => outcomeOf(part).signers.length > 0) && say.request.ownCheck,
+      !isRepeated && outcomes.some(({ signers }) => signers.length > 0) && say.request.ownCheck,
     ],
     ways: act === 'cancel' || act === 'void' ? ['vote-anew'] : [],
   }

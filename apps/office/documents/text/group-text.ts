@@ -1,6 +1,6 @@
 /** Describes the members of a poll or series and their results, for a terminal and as JSON. */
 
-import { courseLines } from '../../../../client/changes/lines.ts'
+import { courseLines, withdrawalLines } from '../../../../client/changes/lines.ts'
 import { isPastMeeting } from '../../../../client/changes/status.ts'
 import { custodyOf } from '../../../../client/custody/holders.ts'
 import { loneRegistrarLines } from '../../../../client/custody/lines.ts'
@@ -117,10 +117,11 @@ function standingLines(member: CertifiedMember): readonly string[] {
 
   const turnout = roll === undefined ? 'no accepted roll' : `${voted} of ${voters} have voted electronically`
   return compact([
-    `${uuid}, from ${clockTime(member.opensAt)} to ${clockTime(member.closesAt)}`,
+    `${uuid}, from ${clockTime(member.opensAt)} to ${clockTime(member.closesAt)} (${machineTimeZone()})`,
     status !== 'cancelled' && `${statusText(member)}; ${turnout}`,
     status === 'decrypting' && waitingText(member),
     ...course,
+    ...withdrawalLines(record, ENGLISH_CHANGES),
   ])
 }
 

@@ -6,6 +6,7 @@ import { presentIds } from '../../../client/light/present-id.ts'
 import type { TrustRoot } from '../../../client/types.ts'
 import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { compact, unique, without } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { DEFAULT_PARAMETERS, networkIdOf, parametersFault } from '../../../core/ledger/genesis.ts'
 import { noticeBlocks } from '../../../core/ledger/governance/measure-rules.ts'
@@ -206,7 +207,7 @@ async function askWay(
     alone: ['invitation', 'card', 'id'],
   }
   const wrong = unused[way].find((name) => options[name] !== undefined)
-  if (wrong !== undefined) throw usageError(`--${wrong} does not belong to psephos setup ${way}`)
+  if (wrong !== undefined) throw usageError(`--${wrong} does not belong to ${shell`psephos setup ${way}`}`)
   if (way === 'join' || way === 'copy') return { way }
 
   const notice = options.notice ?? stored?.notice

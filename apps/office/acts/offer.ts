@@ -6,8 +6,8 @@
 import type { Member } from '../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { ok, type Result } from '../../../core/base/result.ts'
+import type { Amended } from '../../../core/ledger/state/amendments.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
-import type { ValidatorDecisions } from './succession.ts'
 
 /** The public keys of the person who asks; undefined for an office that this person lacks. */
 export interface Asker {
@@ -18,6 +18,14 @@ export interface Asker {
   readonly genesis?: Pick<CertifiedGenesis, 'nameOf'>
   /** Only successors depend on them. */
   readonly decisions?: ValidatorDecisions | undefined
+}
+
+/** The validators' decisions. */
+export interface ValidatorDecisions extends Amended {
+  /** The height of the next block. Default: one at which all decisions are in force. */
+  readonly height?: number
+  /** Whether an ended vote still needs its officers, for its disposal. */
+  readonly hasDisposals?: boolean
 }
 
 /** What an act can be about. A check can add its range and its suggested values. */

@@ -12,7 +12,7 @@ import { administratorOf } from '../../../core/ledger/record/registrars.ts'
 import { hasEnded, hasEndedWithoutResult, isDraft } from '../../../core/ledger/record/status.ts'
 import { findActFault, listOfficeSeatHolders } from '../../../core/ledger/requests/acts.ts'
 import { findSeatSuccessionError, standsInForRegistrars } from '../../../core/ledger/requests/succession.ts'
-import { type Amended, holdersOf } from '../../../core/ledger/state/amendments.ts'
+import { holdersOf } from '../../../core/ledger/state/amendments.ts'
 import {
   computeDecidedGenesis,
   hasLeftOffice,
@@ -27,20 +27,12 @@ import type { NetworkConnection } from '../network/connection.ts'
 import { nameOf } from '../network/party-names.ts'
 import { draftNames, type MemberOrRecord, recordsIn, toRecord } from '../network/queries/records.ts'
 import { requireCurrentFor, versionIn } from '../network/require-version.ts'
-import type { Asker, Scope } from './offer.ts'
+import type { Asker, Scope, ValidatorDecisions } from './offer.ts'
 import { type Fault, rejectionError, requireSeat } from './requests/faults.ts'
 import { type AnyPlan, type ChangePlan, changePlan } from './requests/plan.ts'
 import { checkedReason, newRequest, planRequests, type RequestSigner } from './requests/requests.ts'
 import { isOfMeeting } from './requests/subjects.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer } from './view.ts'
-
-/** The validators' decisions. */
-export interface ValidatorDecisions extends Amended {
-  /** The height of the next block. Default: one at which all decisions are in force. */
-  readonly height?: number
-  /** Whether an ended vote still needs its officers, for its disposal. */
-  readonly hasDisposals?: boolean
-}
 
 /** A seat whose holder has left its office, or will leave it. */
 export interface VacantSeat {

@@ -207,6 +207,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/network/site.ts readSite': 'parsePageAddress, parseSite',
   'apps/office/documents/letters/letters.ts readLetters': 'readCredentials, parseRoll',
   'apps/office/documents/letters/voters-papers.ts readVotersPapers': 'readHolders',
+  'apps/pages/results/recount/open-file.ts readStart': 'bytes with a limit, as they are',
   'apps/office/network/queries/members.ts readPosition': 'readOriginals',
   'apps/office/acts/paper/own-count.ts openOwnCount': 'withReadTotals',
   'apps/office/mail/recipients.ts readRecipients': 'readHolders',

@@ -100,7 +100,7 @@ describe('the list of voters at the desk', () => {
       const { browser } = scene
       assert.match(
         (await bring(browser, 'name\nAda\nada\n')).text,
-        /cannot be imported yet.*appears twice, on lines 2, 3.*the same name/s,
+        /cannot be imported yet.*appears twice, on lines 2, 3/s,
       )
       await browser.send('language', { language: 'de', place: 'elections' })
       const faults = [

@@ -6,8 +6,9 @@
 import { isRegistrarOf, type Member, type MemberWithCeremony } from '../../../../client/group/member.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { ValidatorDecisions } from '../../../office/acts/offer.ts'
 import type { AwaitedPeople } from '../../../office/acts/standing.ts'
-import type { VacantSeat, ValidatorDecisions } from '../../../office/acts/succession.ts'
+import type { VacantSeat } from '../../../office/acts/succession.ts'
 import {
   awaits,
   requestsOf,

@@ -34,7 +34,8 @@ export function pictureHtml(picture: Picture | undefined, label = ''): Html | un
 
 /** Draws a patch of a colour. It is an SVG element, because the desk's policy forbids inline styles. */
 export function swatch(colour: string): Html {
-  return html`<svg class="swatch" aria-hidden="true"><rect width="100%" height="100%" fill="${colour}"></rect></svg>`
+  const patch = html`<rect width="100%" height="100%" fill="${colour}"></rect>`
+  return html`<svg class="swatch" aria-hidden="true">${patch}</svg>`
 }
 
 export function organiserHtml(

@@ -1,6 +1,7 @@
 /** The frame of the pages on which registrars ask for an act of a whole group. A refusal becomes the page's text. */
 
 import type { GroupModel } from '../../../../client/group/model.ts'
+import { REQUEST_ACT } from '../../../office/acts/requests/act.ts'
 import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
 import type { RequestSigner } from '../../../office/acts/requests/requests.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
@@ -9,7 +10,6 @@ import { readGroupAt } from '../../model/ending.ts'
 import { whyNoRecord } from '../../model/load-election.ts'
 import type { TaskId } from '../../model/tasks/task.ts'
 import { actPage } from '../elections/election-page.ts'
-import { signingAt } from '../ending/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { messageScreen } from '../frame/patterns.ts'
@@ -60,4 +60,14 @@ export function signRequest(
 /** Returns the title of a page that has the name of a task. */
 export function nameTask(id: TaskId): (texts: DeskPageRequest['texts']) => string {
   return (texts) => texts.elections.tasks[id]
+}
+
+/** Returns what each of these signing pages has. The page at `path` also shows the outcome. */
+export function signingAt(
+  path: string,
+  { uuid }: DeskElection,
+  plan: AnyPlan,
+  fields: Readonly<Record<string, string>> = {},
+): ActSigning<AnyPlan> {
+  return { act: REQUEST_ACT, plan, path, fields: { ...fields, election: uuid } }
 }

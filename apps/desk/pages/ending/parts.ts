@@ -3,15 +3,12 @@
 import type { Member } from '../../../../client/group/member.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
 import type { WholeAct } from '../../../../core/ledger/types.ts'
-import { REQUEST_ACT } from '../../../office/acts/requests/act.ts'
-import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
 import { canAnswer } from '../../../office/acts/requests/requests.ts'
 import { type AnyStatus, idOf, waitingActs } from '../../../office/network/queries/request-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'
 import { heading, type PageContent, paragraph } from '../frame/components.ts'
-import type { ActSigning } from '../frame/signing.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 /** The waiting requests for one kind of act, each with all its parts. */
@@ -48,14 +45,4 @@ export async function signedHtml(
     signed.map((parts) => requestHtml(request, election, words, parts)),
     paragraph(request.texts.successor.wayOut),
   ]
-}
-
-/** Returns what each of these signing pages has. The page at `path` also shows the outcome. */
-export function signingAt(
-  path: string,
-  { uuid }: DeskElection,
-  plan: AnyPlan,
-  fields: Readonly<Record<string, string>> = {},
-): ActSigning<AnyPlan> {
-  return { act: REQUEST_ACT, plan, path, fields: { ...fields, election: uuid } }
 }

@@ -264,10 +264,11 @@ export function fieldGroup(legend: Html, content: PageContent): Html {
 /** Draws a prepared text that the clerk can send to others. The button that copies it needs JavaScript. */
 export function readyText(texts: Texts, id: string, label: string, text: string): Html {
   const rows = Math.min(14, text.split('\n').length + 4)
+  const copies = attributesOf({ 'data-copies': id, 'data-copied': texts.copied })
 
   return stack([
     labelFor(id, label),
     html`<textarea id="${id}" class="ready" rows="${rows}" readonly dir="auto">${text}</textarea>`,
-    html`<button type="button" class="secondary" data-copies="${id}" data-copied="${texts.copied}" hidden>${texts.copy}</button>`,
+    html`<button type="button" class="secondary"${copies} hidden>${texts.copy}</button>`,
   ])
 }

@@ -49,11 +49,11 @@ import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { drawLetterless, drawOutcomes, takeOutcome } from './outcomes.ts'
 import {
   contentOf,
+  loadOpenMailing,
   mailingForm,
   notYetText,
   type OpenMailing,
   obstacleText,
-  openMailing,
   serverFirst,
 } from './parts.ts'
 import { missingSecret, secretFrom, secretPrompt } from './secret.ts'
@@ -62,7 +62,7 @@ import { drawProgress, startSending, steerMailing } from './sending.ts'
 export const mailingPage: DeskPage = electionPage({
   path: 'mailing',
   show: async (request, election) => {
-    const mails = await openMailing(request, election, request.query.mailing ?? '')
+    const mails = await loadOpenMailing(request, election, request.query.mailing ?? '')
     return mails ? (drawProgress(mails) ?? drawMailing(mails)) : unknownElection(request)
   },
   submit,
@@ -204,7 +204,7 @@ async function submit(
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const mails = await openMailing(request, election, form.text('mailing'))
+  const mails = await loadOpenMailing(request, election, form.text('mailing'))
   if (mails === undefined) return unknownElection(request)
 
   const { work } = request

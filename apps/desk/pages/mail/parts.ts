@@ -23,7 +23,7 @@ export interface OpenMailing extends ElectionMailing {
 }
 
 /** Loads the election's mailing with this name; undefined if there is none. */
-export async function openMailing(
+export async function loadOpenMailing(
   request: DeskPageRequest,
   election: DeskElection,
   name: string,

@@ -17,7 +17,7 @@ import { actions, block, linkButton, paragraph } from '../frame/components.ts'
 import { button } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
 import type { DeskScreen } from '../page.ts'
-import { contentOf, mailingForm, type OpenMailing, openMailing } from './parts.ts'
+import { contentOf, loadOpenMailing, mailingForm, type OpenMailing } from './parts.ts'
 import { rememberSecret, withSecret } from './secret.ts'
 
 /** The controls of a running mailing. */
@@ -95,7 +95,7 @@ async function reload({
   server,
 }: OpenMailing): Promise<OpenMailing | undefined> {
   const election = await loadElection({ ...request, now: Date.now() }, uuid)
-  const mails = election && !election.reading.problem && (await openMailing(request, election, mailing))
+  const mails = election && !election.reading.problem && (await loadOpenMailing(request, election, mailing))
   return mails && isReady(mails) && isDeepStrictEqual(mails.server, server) ? mails : undefined
 }
 

@@ -15,7 +15,7 @@ import { electionFileForm, hiddenFields } from '../frame/fields.ts'
 import { goToPage, submitRow } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { drawFinality, namedField } from '../parts.ts'
-import { type OpenMailing, openMailing, serverFirst } from './parts.ts'
+import { loadOpenMailing, type OpenMailing, serverFirst } from './parts.ts'
 import { missingSecret, secretFrom, secretPrompt } from './secret.ts'
 import { startSending } from './sending.ts'
 
@@ -66,7 +66,7 @@ async function submit(
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const mails = await openMailing(request, election, form.text('mailing'))
+  const mails = await loadOpenMailing(request, election, form.text('mailing'))
   const recipient = mails?.recipients.find(({ voter }) => voter === form.text('voter'))
   // Without a recipient, the mailing would go to all voters.
   if (mails === undefined || recipient === undefined) return unknownElection(request)

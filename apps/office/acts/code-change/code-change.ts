@@ -46,10 +46,10 @@ import {
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
 import type { Asker, Scope } from '../offer.ts'
 import { toProblems } from '../plan.ts'
-import { requireSeat } from '../requests/faults.ts'
+import { type ProposedChange, requireSeat } from '../requests/faults.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
-import { type ProposedChange, planRequests, type RequestSigner } from '../requests/requests.ts'
+import { planRequests, type RequestSigner } from '../requests/requests.ts'
 import type { NamedMembers } from '../strike/standing.ts'
 import {
   fetchMotionRemovals,

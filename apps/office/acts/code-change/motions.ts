@@ -19,7 +19,7 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { revocationsSince } from '../../register/codes/changes/later-changes.ts'
 import { pointAt } from '../../register/codes/issue.ts'
 import type { MotionRolls } from '../../register/codes/motion-rolls.ts'
-import type { ProposedChange } from '../requests/requests.ts'
+import type { ProposedChange } from '../requests/faults.ts'
 
 /** Loads a registrar's `motions.json` for this roster; undefined if the registrar lacks it. */
 export type LoadMotionRolls = (roster: Member) => Promise<MotionRolls | undefined>

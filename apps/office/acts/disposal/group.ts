@@ -22,9 +22,10 @@ import type { NetworkConnection } from '../../network/connection.ts'
 import { fetchWholeModel } from '../../network/queries/members.ts'
 import { uuidsOf } from '../../network/queries/records.ts'
 import { versionIn } from '../../network/require-version.ts'
+import type { ValidatorDecisions } from '../offer.ts'
 import { rejectionError } from '../requests/faults.ts'
 import { timeAfter } from '../requests/send.ts'
-import { readDecisions, type ValidatorDecisions } from '../succession.ts'
+import { readDecisions } from '../succession.ts'
 import { zoneOfElection } from '../view.ts'
 
 export interface DisposalGroup {

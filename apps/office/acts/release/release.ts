@@ -36,6 +36,7 @@ import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterRegister } from '../../register/codes/voter-register.ts'
 import type { Asker, Scope } from '../offer.ts'
 import {
+  type ProposedChange,
   rejectionError,
   requireNoObstacle,
   requireSeat,
@@ -44,7 +45,7 @@ import {
 } from '../requests/faults.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type AnyPlan, changePlan, withLeftOut } from '../requests/plan.ts'
-import { type ProposedChange, planRequests, type RequestSigner } from '../requests/requests.ts'
+import { planRequests, type RequestSigner } from '../requests/requests.ts'
 import { groupForActs, hasPapers, isOfMeeting, withoutRoster } from '../requests/subjects.ts'
 import { viewOpening, viewRelease } from './view.ts'
 

@@ -27,6 +27,7 @@ import { requireCurrent } from '../../network/require-version.ts'
 import { type Asker, offerOf, type Scope } from '../offer.ts'
 import {
   asMember,
+  type ProposedChange,
   rejectionError,
   requireNoObstacle,
   requireSeat,
@@ -34,13 +35,7 @@ import {
   sortWishes,
 } from './faults.ts'
 import { type ChangePlan, changePlan, requireMeetingCanEnd, withLeftOut } from './plan.ts'
-import {
-  checkedReason,
-  type ProposedChange,
-  planRequests,
-  type RequestSigner,
-  requireWithdrawable,
-} from './requests.ts'
+import { checkedReason, planRequests, type RequestSigner, requireWithdrawable } from './requests.ts'
 import {
   affectedBy,
   candidatesOf,

@@ -2,6 +2,7 @@
 
 import { isRegistrarOf, type Member, memberFor } from '../../../../client/group/member.ts'
 import { findObstacle } from '../../../../core/ledger/requests/acts.ts'
+import type { PlanChange } from '../../../../core/ledger/types/changes.ts'
 import type { WholeAct } from '../../../../core/ledger/types/requests.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { TEXTS, type Texts } from '../../../locales/compiled/office.ts'
@@ -10,7 +11,12 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Remedy } from '../../base/diagnostics/remedy.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { MemberOrRecord } from '../../network/queries/records.ts'
-import type { ProposedChange } from './requests.ts'
+
+/** An act that a registrar wants in one election. */
+export interface ProposedChange<A extends WholeAct = PlanChange> {
+  readonly record: ElectionRecord
+  readonly change: A
+}
 
 /** A reason as data. Each `ActFault` of the ledger is one, so the compiler finds any that lacks its message. */
 export interface Fault {

@@ -13,7 +13,7 @@ import {
   requestId,
 } from '../../../../core/ledger/record/requests-ssz.ts'
 import { isRequestSpent } from '../../../../core/ledger/requests/waiting.ts'
-import type { ElectionRecord, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
+import type { ElectionRecord, WholeAct } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { chooseExpiry } from '../../network/queries/later-decisions.ts'
@@ -33,13 +33,14 @@ import {
 import { requireCurrentFor } from '../../network/require-version.ts'
 import type { SigningKey } from '../../network/session.ts'
 import type { Asker } from '../offer.ts'
-import { electionName, rejectionError, requireNoObstacle, requireSeat, sortWishes } from './faults.ts'
-
-/** An act that a registrar wants in one election. */
-export interface ProposedChange<A extends WholeAct = PlanChange> {
-  readonly record: ElectionRecord
-  readonly change: A
-}
+import {
+  electionName,
+  type ProposedChange,
+  rejectionError,
+  requireNoObstacle,
+  requireSeat,
+  sortWishes,
+} from './faults.ts'
 
 export type RequestSigner = Pick<SigningKey, 'publicKey'>
 

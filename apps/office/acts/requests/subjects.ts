@@ -17,8 +17,7 @@ import type { ElectionRecord, PlanChange, Withdrawal } from '../../../../core/le
 import { namesOn } from '../../importing/drafts/labels.ts'
 import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { isVerdictUncertain } from '../../network/queries/uncertain-verdict.ts'
-import { rejectionError } from './faults.ts'
-import type { ProposedChange } from './requests.ts'
+import { type ProposedChange, rejectionError } from './faults.ts'
 
 /** Returns a group as acts see it. A selected election without a place, such as a copy without a roll, is alone. */
 export function groupForActs(group: ElectionGroup): GroupModel {

@@ -15,8 +15,8 @@ import {
   memberUuid,
   seriesIdIn,
 } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { fetchMember } from '../../network/queries/members.ts'
-import type { PaperRegister } from './changes/added.ts'
 
 /** Whether a letter for the election or series `linked` has the code for this election. */
 export function isLetterFor(linked: string, uuid: string): boolean {
@@ -49,4 +49,9 @@ export type PaperPlace = Pick<Membership, 'series' | 'number'>
 /** Reads the election with this id, or the first ballot paper of this series. */
 export function fetchFirstMember(client: Pick<Client, 'election'>, id: string): Promise<Member> {
   return fetchMember(client, firstUuidOf(id))
+}
+
+export interface PaperRegister {
+  readonly read: { readonly record: ElectionRecord }
+  readonly register: string
 }

@@ -27,13 +27,12 @@ import {
   type AddedVoter,
   loadAddedVoters,
   loadNotedPeople,
-  type PaperRegister,
   type SharedRegisters,
   tagOf,
 } from './changes/added.ts'
 import { isSamePerson, labelOf, tracerOf } from './compare.ts'
 import { type RegisterEntry, readRegisterFile, readSpares, type SpareLine } from './register.ts'
-import { isLogInCopy } from './shared-codes.ts'
+import { isLogInCopy, type PaperRegister } from './shared-codes.ts'
 
 /** The codes of one election or ballot paper. */
 export interface ElectionCodes {

@@ -22,7 +22,7 @@ import { VOTERS_BYTES_MAX } from '../../../base/limits.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { numberKey } from '../../../importing/voters/names.ts'
 import { type RegisterEntry, readSpares, type SpareLine } from '../register.ts'
-import { findSeriesFolder } from '../shared-codes.ts'
+import { findSeriesFolder, type PaperRegister } from '../shared-codes.ts'
 
 /** The people whom a registrar has asked to add. The file lies beside the register. */
 export const ADDED_FILE = 'register-added.json'
@@ -36,11 +36,6 @@ export interface SharedRegisters<P extends PaperRegister = PaperRegister> {
   readonly papers: readonly P[]
   /** Cancelled papers that gave out spares. Their voters still have those letters. */
   readonly cancelled?: readonly P[]
-}
-
-export interface PaperRegister {
-  readonly read: { readonly record: ElectionRecord }
-  readonly register: string
 }
 
 export function singleRegister(record: ElectionRecord, register: string): SharedRegisters {

@@ -228,9 +228,13 @@ function findClosingMoveError(
 
 function findNewClosingError(record: ElectionRecord, range: ClosingRange, to: number): ActFault | undefined {
   if (to < range.earliest)
-    return actFault('beforeEarliest', 'that is before the earliest closing that the draft states')
+    return actFault('beforeEarliest', 'that is before the earliest closing that the draft states', {
+      time: range.earliest,
+    })
   if (to > range.latest)
-    return actFault('afterLatest', 'that is after the latest closing that the draft states')
+    return actFault('afterLatest', 'that is after the latest closing that the draft states', {
+      time: range.latest,
+    })
 
   const isEarly = to < record.draft.closesAt && to < course.closingOf(record)
   return isEarly && record.voted < range.leastVoters

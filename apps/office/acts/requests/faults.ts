@@ -9,6 +9,7 @@ import { TEXTS, type Texts } from '../../../locales/compiled/office.ts'
 import { say, type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Remedy } from '../../base/diagnostics/remedy.ts'
+import { briefTime, canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { MemberOrRecord } from '../../network/queries/records.ts'
 
@@ -36,13 +37,15 @@ export interface SortedWishes<W> {
   readonly leftOut: readonly (W & Obstacle)[]
 }
 
-/** Returns the message of a fault. Its values have the fault's code as `rule`. */
-export function sayFault({ code, values }: Fault): TranslatableMessage {
+/** Returns the message of a fault. Its values have the fault's code as `rule`, and any `time` in this zone. */
+export function sayFault({ code, values: given = {} }: Fault, timeZone = ''): TranslatableMessage {
+  const { time, detail } = given as { readonly time?: number; readonly detail?: string }
+  const findZone = (): string => (canShowTimesIn(timeZone) ? timeZone : machineTimeZone())
+  const values = time === undefined ? given : { ...given, time: briefTime(time, findZone()) }
   const entry = say.fault[code] as (values?: object) => TranslatableMessage
   const word =
     typeof TEXTS.fault[code] === 'string' ? (say.fault[code] as TranslatableMessage) : entry(values)
   // Only English has the ledger's `detail`. Other desks show it among the folded details of the error.
-  const { detail } = (values ?? {}) as { readonly detail?: string }
   return Object.assign((texts: Texts) => (texts === TEXTS && detail) || word(texts), {
     values: { rule: code, ...values },
   })
@@ -55,7 +58,7 @@ export function rejectionError(
   remedy?: Remedy,
   frame: typeof say.request.refused = say.request.refused,
 ): Refusal {
-  const words = sayFault(fault)
+  const words = sayFault(fault, memberFor(record).timeZone)
   const message = frame({ election: electionName(record), fault: words })
   return new Refusal('change-invalid', message, remedy, { ...words.values, fault: textOf(words) })
 }

@@ -120,6 +120,14 @@ describe('the offers of changes', () => {
     assert.equal(refusalOf(aMovable(59), 'move'), 'afterLatest')
   })
 
+  it('name the time that a closing may not pass, in the zone of the election', () => {
+    const { values } = sayFault(
+      { code: 'afterLatest', values: { time: Date.UTC(2027, 4, 2, 9) } },
+      'Asia/Tokyo',
+    )
+    assert.deepEqual(values, { rule: 'afterLatest', time: '2027-05-02 18:00 UTC+09:00' })
+  })
+
   it('give the reason of the plan, with its values, in the language of the clerk', async () => {
     const scene = aMovable()
     extend(scene.chain, [], atSecond(14))

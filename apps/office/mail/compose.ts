@@ -13,6 +13,7 @@ import { createTimeWriter } from '../documents/letters/language.ts'
 import { findRollFiles, needsAcceptance } from '../documents/letters/secrecy.ts'
 import { phrasesIn, textsIn } from '../documents/letters/texts.ts'
 import { listNamedPapers, type NamedPaper, readVotersPapers } from '../documents/letters/voters-papers.ts'
+import { announcedPapers } from '../network/queries/papers.ts'
 import { isWholeResult } from '../register/codes/weight-report.ts'
 import { COMPLAINT_DAYS } from './limits.ts'
 import type { MailRecipient, RecipientCodes } from './recipients.ts'
@@ -53,16 +54,15 @@ export interface MailContent {
 }
 
 /**
- * Returns what the e-mails say of an election, or of its ballot papers. Of the papers that are furthest behind,
- * they announce the one that closes first, so that a voter who keeps that deadline misses none of them.
+ * Returns what the e-mails say of an election, or of its ballot papers. They announce the paper that
+ * closes first, so that a voter who keeps that deadline misses none of them.
  */
 export function describeMembers(
-  { members, slowest }: { readonly members: readonly Member[]; readonly slowest: Member | undefined },
+  members: readonly Member[],
   hasPapers: boolean,
 ): Pick<MailContent, 'member' | 'papers' | 'hasPublicBallots'> {
-  const behind = members.filter(({ status }) => status === slowest?.status)
   return {
-    member: hasPapers ? sortBy(behind, ({ closesAt }) => closesAt)[0] : slowest,
+    member: sortBy(announcedPapers(members), ({ closesAt }) => closesAt)[0],
     papers: hasPapers ? listNamedPapers(members) : undefined,
     hasPublicBallots: members.some((member) => member.hasPublicBallots),
   }

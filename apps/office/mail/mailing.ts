@@ -327,7 +327,7 @@ function readContent({ group }: Audience, input: MailingInput): Omit<MailContent
     mailing,
     id,
     name,
-    ...describeMembers(group, !group.only),
+    ...describeMembers(group.members, !group.only),
     directory,
     timeZone: slowest.timeZone ?? machineTimeZone(),
     language,

@@ -50,6 +50,8 @@ export interface ActSigning<P extends ActPlan, Outcome = unknown>
   readonly onApproved?: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<unknown>
   /** Notes the outcome in the desk's files. It must not refuse, because the act is signed. */
   readonly onSigned?: (outcome: Outcome, session: ApprovedSession) => Promise<unknown>
+  /** Signs further acts that the approval covers. The clerk sees its errors as they are, and can try again. */
+  readonly signNext?: (session: ApprovedSession) => Promise<unknown>
   /** Takes back what `onApproved` has saved. It rethrows the error, unless the act has taken effect anyway. */
   readonly onFailed?: (error: unknown, session: ApprovedSession) => Promise<void>
   /** The page that takes the form, and the fields from which it plans again. */
@@ -123,6 +125,7 @@ export async function signAct<P extends ActPlan, Outcome>(
         await signing.onSigned?.(outcome, approving).catch((error: unknown) => {
           throw new Refusal('not-noted', say.signing.notNoted).causedBy(error)
         })
+        await signing.signNext?.(approving)
       }),
     shown,
   )

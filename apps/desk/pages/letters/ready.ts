@@ -38,12 +38,12 @@ export async function loadLetters(
   const isPage = letterKind(letters) === 'page'
   const hasBack = hasDigits(election)
   // Letters announce the same closing as e-mails do.
-  const { member: first } = describeMembers(election, papers !== undefined)
+  const { member: first } = describeMembers(election.members, false)
   const ready = await cachedLetters(folder.credentials, {
     draft: join(folder.path, ELECTION_FILE),
     language,
     timeZone: election.timeZone,
-    closesAt: first?.terms.closing && first.closesAt,
+    closesAt: first?.closesAt,
     papers: listNamedPapers(papers?.members ?? []),
     countsEveryBallot: slowest?.countsEveryBallot,
     paperPlace: findPaperPlace(folder, progress, await folder.draft.read()),

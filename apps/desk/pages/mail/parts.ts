@@ -62,7 +62,7 @@ export function contentOf({ request, election, mailing, settings, page, contact 
     mailing,
     id: election.uuid,
     name: election.name,
-    ...describeMembers(election, election.papers !== undefined),
+    ...describeMembers(election.members, election.papers !== undefined),
     directory: election.folder.credentials,
     timeZone: election.timeZone,
     language: votersLanguage(request, election.progress.letters),

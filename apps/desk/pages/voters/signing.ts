@@ -32,7 +32,7 @@ type RollSigning = Pick<
 export async function showRollSigning(
   request: DeskPageRequest,
   election: DeskElection,
-  { source, problems, signers, takers, disclosure, people, onSigned, ...place }: RollSigning,
+  { source, problems, signers, takers, disclosure, people, ...place }: RollSigning,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { uuid, members, snapshot, progress, single: copy, versions } = election
@@ -62,8 +62,7 @@ export async function showRollSigning(
     {
       ...place,
       plan: planSourceRolls({ ...subject, seen: hasSeen ? 'terms' : subject.seen }, source, facts),
-      onSigned: async (outcome, session) => {
-        await onSigned?.(outcome, session)
+      signNext: async (session) => {
         if (isCarried !== undefined) await settleEarlierPaper(request, uuid, isCarried, session)
       },
       fields: onPaper > 0 ? { ...fields, carry } : fields,

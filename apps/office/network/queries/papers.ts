@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import type { Client } from '../../../../client/connection/client.ts'
-import { type CertifiedMember, memberOf } from '../../../../client/group/member.ts'
+import { type CertifiedMember, type Member, memberOf } from '../../../../client/group/member.ts'
 import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
 import { type ElectionGroup, type GroupMember, readOriginals } from '../../../../client/queries/group.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
@@ -18,7 +18,7 @@ import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts
 import { isPollId } from '../../../../core/ledger/record/poll.ts'
 import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
 import { isSeriesId, membershipOf, memberUuid } from '../../../../core/ledger/record/series.ts'
-import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, isBeforeClosing } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -131,11 +131,17 @@ export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): v
   }
 }
 
-/** Returns the output of `election show --json`. Its times are those at which all papers are open. */
+/** Returns the papers whose times voters are told: those that will still take ballots, or else those that count. */
+export function announcedPapers(papers: readonly Member[]): readonly Member[] {
+  const choices = [papers.filter(isBeforeClosing), papers.filter(canHaveResult)]
+  return choices.find(({ length }) => length > 0) ?? papers
+}
+
+/** Returns the output of `election show --json`. Its times are those at which all remaining papers are open. */
 export function papersJson(group: PaperGroup): object {
   const { id, series, spares, returnCodes } = papersPlan(group)
   const { members, live } = modelOf(group)
-  const timed = live.length > 0 ? live : members
+  const timed = announcedPapers(members)
 
   return {
     election: id,

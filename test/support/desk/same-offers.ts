@@ -181,10 +181,12 @@ export async function previewChange(
  */
 export class Doors {
   readonly #library: LibraryActs
+  readonly #acts: readonly ActName[]
   readonly #cases = new Set<string>()
 
-  constructor(library: LibraryActs) {
+  constructor(library: LibraryActs, acts = Object.keys(PROBES) as readonly ActName[]) {
     this.#library = library
+    this.#acts = acts
   }
 
   /** Compares the doors for one election in its present state, and returns the offers. Changes nothing. */
@@ -209,8 +211,8 @@ export class Doors {
         readOnce(ONLINE_VOTER, () => browser.post('all-voters', { election: uuid, search: ONLINE_VOTER })),
     }
 
-    for (const [act, probe] of Object.entries(PROBES) as [ActName, Probe][]) {
-      const offer = offers[act]
+    for (const act of this.#acts) {
+      const [offer, probe] = [offers[act], PROBES[act]]
       const isWhole = this.#noteCase(act, offer, visit) || IS_DEEP
       if (!isWhole && !(act in OVERVIEW_PROBES)) continue
 

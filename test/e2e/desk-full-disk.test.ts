@@ -6,6 +6,8 @@ import { strict as assert } from 'node:assert'
 import { readdir } from 'node:fs/promises'
 import { atADesk, type DeskBrowser, type DeskReply } from '../support/desk/desk.ts'
 import { aMortalDesk } from '../support/desk/mortal-desk.ts'
+import { shows } from '../support/desk/shows.ts'
+import { texts } from '../support/desk/texts.ts'
 import { requireBuild } from '../support/processes/processes.ts'
 import { LINUX, program, skipWithout } from '../support/programs/needs.ts'
 import { aFullDisk } from '../support/storage/full-disk.ts'
@@ -16,7 +18,8 @@ class NoRoom extends Error {}
 
 function careful({ open, send, ...browser }: DeskBrowser): DeskBrowser {
   const checked = (reply: DeskReply): DeskReply => {
-    if (/A file could not be saved.*Check that the disk has free space/s.test(reply.text)) throw new NoRoom()
+    if ([texts.advice['check-disk'], texts.errors['file-unwritable']].some((text) => shows(reply, text)))
+      throw new NoRoom()
     return reply
   }
   return {

@@ -68,7 +68,7 @@ describe("the desk's editor", () => {
         await press(page, 'Add these answers')
         const pictures = NAMES.map((name, i) => aFile(`${name}.jpg`, i === 3 ? utf8('<svg/>') : aPortrait(i)))
         await choose(page, 'pictures-1', ...pictures)
-        await sees(page, 'Candidate 4.jpg: This is no JPEG')
+        await sees(page, 'Candidate 4.jpg: This is an SVG drawing')
         await choose(page, 'picture-1-4-file', aFile('better.jpg', aPortrait(3)))
         assert.equal(await page.locator('#cost-1-1').isVisible(), false)
         const third = profileOf(stored().questions[0]!.answers[2]!)

@@ -36,8 +36,8 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'apps/desk/model/paper/checked.ts',
-        find: 'known === undefined ? names.has(nameKey(name)) : nameKey(known.name) !== nameKey(name)',
-        replace: 'false',
+        find: 'if (contradicts)',
+        replace: 'if (false)',
       },
     ],
     convictedBy: ['result', 'inclusion'],

@@ -45,7 +45,7 @@ export function fetchLapsed(desk: Desk, election: DeskElection): Promise<readonl
   return fetchUnfinished(desk, election, (line) => isQuiet || isOverdue(line, election.slowest!.time))
 }
 
-/** Returns those of the voters who lack a strike on one of the chosen ballot papers, whoever has signed. */
+/** Returns the voters who lack a strike on one of the chosen ballot papers. Any registrars may have signed it. */
 export async function fetchUnstruck(
   desk: Desk,
   election: DeskElection,

@@ -446,7 +446,7 @@ async function tickVoter(
   const name = form.text('name')
   const matches = { people: findPeople(electorate.people, name), absent: findPeople(electorate.absent, name) }
 
-  // A whole name needs no choice, if the search finds nobody else.
+  // A whole name needs no choice, if the search finds no other person.
   const only = matches.people.length + matches.absent.length === 1 ? matches.people[0] : undefined
   const isNamed =
     does === 'tick' &&
@@ -475,7 +475,7 @@ async function tickVoter(
   return isBarred(after) ? refuseForm(errors) : { goTo: `${linkTo('paper', uuid)}#name` }
 }
 
-/** Draws the people whom a search has found, so that the clerk can select the right person and tick that person off. */
+/** Draws the results of a search, so that the clerk can tick off the right person. */
 function drawFound(
   texts: Texts,
   uuid: string,

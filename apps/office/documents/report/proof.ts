@@ -51,7 +51,10 @@ import { loadReportLocale } from './locale.ts'
 import { reportPage } from './page.ts'
 
 /** The releases whose reports have a proof, each with the newest protocol version that it knows. */
-export const REPORT_RELEASES: ReadonlyMap<string, number> = new Map([['0.11.0', 7]])
+export const REPORT_RELEASES: ReadonlyMap<string, number> = new Map([
+  ['0.11.0', 7],
+  ['0.12.0', 7],
+])
 export const THIS_RELEASE: string = [...REPORT_RELEASES.keys()].at(-1)!
 
 const OPENING = '<!--{"psephos":"report"'

@@ -18,11 +18,13 @@ import {
   parseOutput,
   parsePolynomial,
 } from '../support/election/tool-messages.ts'
-import { inToolDirectory, requireBeleniosTool } from '../support/programs/belenios-tool.ts'
+import { inToolDirectory, requireBeleniosTool, useToolRelease30 } from '../support/programs/belenios-tool.ts'
 
 const QUESTIONS = [{ answers: ['A', 'B', 'C'], min: 0, max: 2, question: 'Which?' }]
 
 describe('a threshold key ceremony with the official tool', () => {
+  // Our key ceremony has the messages of that release.
+  useToolRelease30()
   before(function () {
     requireBeleniosTool(this)
   })

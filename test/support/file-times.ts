@@ -5,11 +5,15 @@
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 
-const LOG = join(import.meta.dirname, '../../.cache/test-times.jsonl')
+export const TIMES_LOG: string = join(import.meta.dirname, '../../.cache/test-times.jsonl')
 
 interface Times {
   readonly wallS: number
   readonly processorS: number
+}
+
+export interface FileTimes extends Times {
+  readonly file: string
 }
 
 /** Returns the processor time of this process. On Linux, it includes the children that have ended. */
@@ -30,8 +34,12 @@ export const mochaHooks: Mocha.RootHookObject = {
     if (process.send === undefined) return
     const file = relative('.', this.test?.parent?.suites[0]?.file ?? '')
     const now = { wallS: process.uptime(), processorS: processorSeconds() }
-    const row = { file, wallS: now.wallS - last.wallS, processorS: now.processorS - last.processorS }
-    appendFileSync(LOG, `${JSON.stringify(row)}\n`)
+    const row: FileTimes = {
+      file,
+      wallS: now.wallS - last.wallS,
+      processorS: now.processorS - last.processorS,
+    }
+    appendFileSync(TIMES_LOG, `${JSON.stringify(row)}\n`)
     last = now
   },
 }

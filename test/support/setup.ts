@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { buildLocales } from '../../scripts/build/locales.ts'
+import { SEED } from './basics/depth.ts'
 import { memoizeScrypt } from './basics/memoized-scrypt.ts'
 
 // The source imports the compiled translations, which are not in git.
@@ -32,4 +33,4 @@ createRequire(import.meta.url).extensions['.ts'] = (_module, file) => {
 }
 
 // Another seed searches elsewhere: PSEPHOS_SEED=2 npx mocha FILE
-fc.configureGlobal({ seed: Number(process.env.PSEPHOS_SEED ?? 1) })
+fc.configureGlobal({ seed: SEED })

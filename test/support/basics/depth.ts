@@ -1,6 +1,9 @@
-/** Says how much the tests search. `.ci/run --deep` asks for the full depth. */
+/** Says how much the tests search. `npm test -- --deep` asks for the full depth. */
 
 export const IS_DEEP: boolean = process.env.PSEPHOS_DEEP === '1'
+
+/** The seed of the searches. A deep run draws a fresh one. */
+export const SEED: number = Number(process.env.PSEPHOS_SEED ?? 1)
 
 /** Returns `usual`, or `deep` in a deep run: a number of seeds or steps, or a list of cases. */
 export function byDepth<T>(usual: T, deep: T): T {

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import { type Browser, chromium } from 'playwright-core'
 import { MAX_WAIT_MS } from '../basics/max-wait.ts'
+import { coverPages } from '../coverage.ts'
 import { findProgram, skipWithout } from '../programs/needs.ts'
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome']
@@ -67,5 +68,6 @@ export async function startChromium(args: readonly string[] = []): Promise<Brows
     args: [...WITHOUT_GPU, ...features, ...args],
     timeout: MAX_WAIT_MS,
   })
+  coverPages(browser)
   return browser.on('context', (context) => context.setDefaultTimeout(MAX_WAIT_MS))
 }

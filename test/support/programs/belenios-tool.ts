@@ -22,6 +22,20 @@ export function requireBeleniosTool(context: Mocha.Context): void {
   skipWithout(context, BELENIOS_TOOL)
 }
 
+let running = beleniosTool
+
+/**
+ * Makes the tests of a suite run release 3.0 of the tool. `BELENIOS_TOOL_3_0` names it, if the usual tool is newer.
+ */
+export function useToolRelease30(): void {
+  before(() => {
+    running = process.env.BELENIOS_TOOL_3_0 || beleniosTool
+  })
+  after(() => {
+    running = beleniosTool
+  })
+}
+
 /** Whether the tool is of this release or a later one. */
 export function isToolAtLeast(major: number, minor: number): boolean {
   const version = inToolDirectory((directory) => directory.must(['--version']))
@@ -66,7 +80,7 @@ export function inToolDirectory<T>(use: (directory: ToolDirectory) => T): T {
 
 function toolDirectory(path: string): ToolDirectory {
   const run = (args: readonly string[], input = ''): ToolRun => {
-    const result: SpawnSyncReturns<string> = spawnSync(beleniosTool ?? 'belenios-tool', args, {
+    const result: SpawnSyncReturns<string> = spawnSync(running ?? 'belenios-tool', args, {
       cwd: path,
       input,
       encoding: 'utf8',

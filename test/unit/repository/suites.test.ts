@@ -1,8 +1,7 @@
-/** The layout of `test/` against the commands and the steps of CI that name its folders. */
+/** The layout of `test/` against the steps of CI that name its folders. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
-import manifest from '../../../package.json' with { type: 'json' }
 import { importsOf } from '../../support/source/architecture-rules.ts'
 import { filesBelow, ROOT, sourceFiles } from '../../support/source/source-files.ts'
 
@@ -14,13 +13,6 @@ const TEST_FILES = filesBelow('test').filter((path) => path.endsWith('.test.ts')
 const SUITES = [...new Set(TEST_FILES.map(folderOf))].sort()
 
 describe('each folder with tests', () => {
-  it('has the command of its name, which runs all its files', () => {
-    const commands = Object.entries(manifest.scripts).filter(([name]) => name.startsWith('test:'))
-    assert.deepEqual(commands.map(([name]) => name.slice('test:'.length)).sort(), SUITES)
-    for (const [name, command] of commands)
-      assert.ok(command.endsWith(` "${name.replace(':', '/')}/**/*.test.ts"`), name)
-  })
-
   it('is a step of CI, also on GitHub', () => {
     const steps = [...SUITES, 'check'].sort()
     assert.deepEqual(matchesIn(read('.ci/run'), /(?<=^all_suites=\([^)\n]*)[\w-]+/gm), steps)

@@ -1,0 +1,128 @@
+/** Runs test files from one queue, the longest first. `npm test -- --help` lists the options. */
+import { execFileSync, spawn } from 'node:child_process'
+import { randomInt } from 'node:crypto'
+import { once } from 'node:events'
+import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { Command } from 'commander'
+import { filesBelow, ROOT, SOURCE_FOLDERS, sourceFiles } from '../../support/source/source-files.ts'
+import { DEEP_ONLY } from './deep-only.ts'
+import { planQueues, type Queues, SLICES, selectSlice } from './queue.ts'
+import { findImporters, findReached } from './reach.ts'
+import { formatDearest, loadSeconds, readTimes, saveSeconds } from './times.ts'
+
+/** The tests of these suites only compute. The others also wait for real processes, so more of them run at once. */
+const COMPUTING = /^test\/(?:unit|simulation)\//
+
+const command = new Command('npm test --')
+  .argument('[places...]', 'suites, folders or files in test/, or "all" (default: unit)')
+  .option('--changed [commit]', 'only the files that the changes since a commit can reach (default: HEAD)')
+  .option('--deep', 'add the deep tier, with a fresh seed unless PSEPHOS_SEED names one')
+  .option(
+    '--slice <hex>',
+    `add one of the ${SLICES} slices of the deep tier, chosen by a number or a commit's hash`,
+  )
+  .option('--list', 'print the files, and run nothing')
+  .option('--save-times', 'keep the times of this run for the order of later runs')
+  .parse()
+const options = command.opts<{
+  changed?: string | true
+  deep?: true
+  slice?: string
+  list?: true
+  saveTimes?: true
+}>()
+
+const ALL = filesBelow('test').filter((path) => path.endsWith('.test.ts'))
+const deepOnly = new Set(Object.keys(DEEP_ONLY))
+const seconds = loadSeconds()
+
+function print(line: string): void {
+  process.stdout.write(`${line}\n`)
+}
+
+function selectFiles(): readonly string[] {
+  const places = command.args.length > 0 ? command.args : ['unit']
+  const files = new Set(
+    places.flatMap((place) => {
+      const path = place === 'all' ? 'test' : `test/${place.replace(/^(?:\.\/)?test\/|\/$/g, '')}`
+      const found = ALL.filter((file) => file === path || file.startsWith(`${path}/`))
+      return found.length > 0 ? found : command.error(`error: ${path} has no tests`)
+    }),
+  )
+  if (options.changed === undefined) return [...files]
+
+  const list = (...words: readonly string[]): readonly string[] =>
+    execFileSync('git', words, { cwd: ROOT, encoding: 'utf8' }).split('\0').slice(0, -1)
+  const since = options.changed === true ? 'HEAD' : options.changed
+  const changed = [
+    ...list('diff', '-z', '--name-only', '--no-renames', since, '--'),
+    ...list('ls-files', '-z', '--others', '--exclude-standard'),
+  ]
+  return [...files.intersection(findReached(sourceFiles([...SOURCE_FOLDERS, 'scripts', 'test']), changed))]
+}
+
+function selectAtFullDepth(): readonly string[] {
+  if (options.deep) return ALL
+  if (options.slice === undefined) return []
+  if (!/^[\da-f]+$/i.test(options.slice)) command.error(`error: --slice ${options.slice} is not hexadecimal`)
+
+  const slice = Number(BigInt(`0x${options.slice}`) % BigInt(SLICES))
+  const readers = findImporters(sourceFiles(['test']), ['test/support/basics/depth.ts'])
+  return selectSlice({ deepOnly, deeper: readers.intersection(new Set(ALL)) }, seconds, slice)
+}
+
+/** Runs the files in their order, and says whether all passed. The output waits for `turn`, if there is one. */
+async function runMocha(
+  files: readonly string[],
+  jobs: number,
+  env: NodeJS.ProcessEnv,
+  turn?: Promise<unknown>,
+): Promise<boolean> {
+  if (files.length === 0) return true
+  // With one job, mocha would start no worker, and the plugins of `.mocharc.json` would log no times.
+  const words = [join(ROOT, 'node_modules/mocha/bin/mocha.js'), '--parallel', `--jobs=${Math.max(2, jobs)}`]
+  const mocha = spawn(process.execPath, [...words, ...files], {
+    cwd: ROOT,
+    env: { ...process.env, ...env },
+    stdio: ['ignore', turn ? 'pipe' : 'inherit', 'inherit'],
+  })
+  const [[code], output] = await Promise.all([once(mocha, 'exit'), mocha.stdout && text(mocha.stdout), turn])
+  if (output) print(`At full depth:${output}`)
+  return code === 0
+}
+
+/** Runs both queues at once, prints the summary, and says whether all tests passed. */
+async function runQueues({ usual, deep }: Queues): Promise<boolean> {
+  const seed = process.env.PSEPHOS_SEED ?? `${options.deep ? randomInt(2, 1_000_000) : 1}`
+  const seedNote = `This run has the seed ${seed}. Repeat a file with: PSEPHOS_SEED=${seed} npm test -- --deep FILE`
+  print(options.deep ? seedNote : `${usual.length + deep.length} test files`)
+  if (!options.deep) for (const file of deep) print(`at full depth: ${file}`)
+
+  const earlier = readTimes().length
+  const jobs = availableParallelism() + ([...usual, ...deep].every((file) => COMPUTING.test(file)) ? 1 : 3)
+  const deepEnv = { PSEPHOS_DEEP: '1', PSEPHOS_SEED: seed }
+  const usualRun = runMocha(usual, jobs, {})
+  const deepRun = usual.length === 0 ? runMocha(deep, jobs, deepEnv) : runMocha(deep, 2, deepEnv, usualRun)
+  const passes = await Promise.all([usualRun, deepRun])
+
+  const times = readTimes().slice(earlier)
+  if (command.args.length > 0) print(formatDearest(times))
+  if (options.deep) print(seedNote)
+  if (options.saveTimes) {
+    const usualTimes = times.filter(({ file }) => deepOnly.has(file) || !deep.includes(file))
+    saveSeconds(ALL, usualTimes)
+  }
+  return passes.every(Boolean)
+}
+
+const files = selectFiles()
+// A file that is named runs, whatever its tier.
+const leftOut = new Set(
+  deepOnly.values().filter((file) => !command.args.some((place) => file.endsWith(place))),
+)
+const queues = planQueues(files, new Set(selectAtFullDepth()), leftOut, seconds)
+
+if (options.list) print([...queues.usual, ...queues.deep.map((file) => `${file} (at full depth)`)].join('\n'))
+else process.exitCode = (await runQueues(queues)) ? 0 : 1

@@ -46,7 +46,7 @@ interface Reader {
 }
 
 describe('the README', () => {
-  it('leads from a checkout to a result, a light client, metrics and a single validator', function () {
+  it('leads from a checkout to a validator, a light client, metrics, a result and the desk', function () {
     skipWithout(this, program('curl'))
     return withComputer(this, followReadme, copyBuild)
   })
@@ -70,11 +70,13 @@ async function followReadme(computer: Computer): Promise<void> {
   makeCheckout(computer)
   const first = await computer.terminal(CHECKOUT, { npm_config_update_notifier: 'false' })
   const reader: Reader = { computer, first, second: await computer.terminal(CHECKOUT), next, screens: [] }
-  await openDesk(reader)
-  await startNetwork(reader)
-  await voteAndCount(reader)
-  await watch(reader)
   await runOneValidator(reader)
+  await startNetwork(reader)
+  await query(reader)
+  await watch(reader)
+  await voteAndCount(reader)
+  await stopNetwork(reader)
+  await openDesk(reader)
   assert.deepEqual(commands, [], 'the journey must run these commands, too')
   compareScreens(reader.screens)
   assert.match(await first.run('echo *'), /^bin dist package.json town$/)
@@ -93,26 +95,55 @@ function makeCheckout({ home, installation, write }: Computer): void {
   symlinkSync(join(installation, 'dist'), join(home, CHECKOUT, 'dist'))
 }
 
-async function openDesk({ first, next }: Reader): Promise<void> {
-  first.type(next('npm start'))
-  await first.sees(/http:\/\/127\.0\.0\.1:\d+.* closes the desk/)
-  first.press('\x03')
-  await first.exitCode()
+async function setPath({ computer, next }: Reader, terminal: JourneyTerminal): Promise<void> {
+  await terminal.run(next('export PATH='))
+  assert.equal(await terminal.run('command -v psephos'), join(computer.home, CHECKOUT, 'bin/psephos'))
 }
 
-async function startNetwork({ computer, first, second, next, screens }: Reader): Promise<void> {
+async function runOneValidator(reader: Reader): Promise<void> {
+  const { first, next, screens } = reader
   await first.run(next('npm run build'))
-  const setPath = async (terminal: JourneyTerminal): Promise<void> => {
-    await terminal.run(next('export PATH='))
-    assert.equal(await terminal.run('command -v psephos'), join(computer.home, CHECKOUT, 'bin/psephos'))
-  }
-  await setPath(first)
-  first.type(next('psephos testnet'))
+  await setPath(reader, first)
+  await first.run(next('psephos testnet town'))
+  screens.push(readScreen(first))
+
+  first.type(next('psephos start --home town/node-1'))
+  await first.sees('node-1 has started')
+  // The node also measures the machine. No other check may make it "not ready".
+  await first.sees(/waiting for other validators|event-loop/)
+  assert.match(await first.interrupt(), /INFO.* stopped/)
+  assert.doesNotMatch(first.text, /not ready(?!.*event-loop)|caught up/s)
+}
+
+async function startNetwork(reader: Reader): Promise<void> {
+  const { first, second, next, screens } = reader
+  first.type(next('psephos testnet town --start'))
   await first.sees('The network of 4 validators is running')
   screens.push(readScreen(first))
-  await setPath(second)
+  await setPath(reader, second)
   await second.run(next('cd town'))
   await second.run(first.advice('cd "'))
+}
+
+async function query({ first, second, next, screens }: Reader): Promise<void> {
+  await second.run(next('psephos election list'))
+  screens.push(readScreen(second))
+  second.type(next('psephos light watch'))
+  await second.sees(/height \d+ .* by (?:one peer|\d peers)/)
+  await second.interrupt()
+  readScreen(second)
+  const head = await second.run(next('curl').replace('PORT', new URL(addresses(first, 'pages')[0]!).port))
+  assert.ok(second.rows.length <= SCREEN_ROWS)
+  assert.match(head.replaceAll('\n', ''), /"height":[1-9].*"certificate":\{"header":/)
+}
+
+async function watch({ first, second, next }: Reader): Promise<void> {
+  second.type(next('psephos top'))
+  for (const name of ['node-2', 'node-3', 'node-4']) await second.sees(new RegExp(`${name} .{0,30}\\bup\\b`))
+  assert.deepEqual(second.cutLines, [])
+  await second.interrupt()
+  for (const url of addresses(first, 'dashboard')) await served(url, /<title>Dashboard/)
+  for (const url of addresses(first, 'pages')) await served(url, /<title>Vote/)
 }
 
 async function voteAndCount({ first, second, next, screens }: Reader): Promise<void> {
@@ -128,39 +159,21 @@ async function voteAndCount({ first, second, next, screens }: Reader): Promise<v
   // Ben has voted for the motion, and Cy against it.
   assert.match(await second.run(next('psephos election result')), /Yes +2 .*\n +No +1 /)
   screens.push(readScreen(second))
-}
-
-async function watch({ first, second, next, screens }: Reader): Promise<void> {
-  await second.run(next('psephos election list'))
-  screens.push(readScreen(second))
-  second.type(next('psephos light watch'))
-  await second.sees(/height \d+ .* by (?:one peer|\d peers)/)
-  await second.interrupt()
-  readScreen(second)
-  const head = await second.run(next('curl').replace('PORT', new URL(addresses(first, 'pages')[0]!).port))
-  assert.ok(second.rows.length <= SCREEN_ROWS)
-  assert.match(head.replaceAll('\n', ''), /"height":[1-9].*"certificate":\{"header":/)
-  second.type(next('psephos top'))
-  for (const name of ['node-2', 'node-3', 'node-4']) await second.sees(new RegExp(`${name} .{0,30}\\bup\\b`))
-  assert.deepEqual(second.cutLines, [])
-  await second.interrupt()
-  for (const url of addresses(first, 'dashboard')) {
-    await served(url, /<title>Dashboard/)
+  for (const url of addresses(first, 'dashboard'))
     await served(`${url}metrics`, /^psephos_elections_ballots\{\S+ 3$/m)
-  }
-  for (const url of addresses(first, 'pages')) await served(url, /<title>Vote/)
 }
 
-async function runOneValidator({ computer, first, next }: Reader): Promise<void> {
+async function stopNetwork({ computer, first }: Reader): Promise<void> {
   assert.doesNotMatch(await first.interrupt(), /warning|error/)
   for (const node of [1, 2, 3, 4])
     assert.match(computer.read(`${CHECKOUT}/town/node-${node}/log.jsonl`), /"msg":"stopped"/)
-  first.type(next('psephos start --home town/node-1'))
-  await first.sees('node-1 has started')
-  // The node also measures the machine. No other check may make it "not ready".
-  await first.sees(/waiting for other validators|event-loop/)
-  assert.match(await first.interrupt(), /INFO.* stopped/)
-  assert.doesNotMatch(first.text, /not ready(?!.*event-loop)|caught up/s)
+}
+
+async function openDesk({ first, next }: Reader): Promise<void> {
+  first.type(next('npm start'))
+  await first.sees(/http:\/\/127\.0\.0\.1:\d+.* closes the desk/)
+  first.press('\x03')
+  await first.exitCode()
 }
 
 /** Returns the four printed addresses of a column. */

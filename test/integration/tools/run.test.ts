@@ -67,6 +67,8 @@ describe('the tests that a change can reach', () => {
     'test/unit/b.test.ts': "import '../../node/b.ts'",
     'test/unit/c.test.ts': "import '../../apps/desk/c.ts'",
     'test/unit/guide.test.ts': "read('docs/guides/voters.md')",
+    'test/unit/stored.test.ts': "join(ROOT, 'test/fixtures', name)",
+    'test/support/setup.ts': "import './basics/seed.ts'",
     'test/unit/repository/rules.test.ts': '',
     'test/e2e/built.test.ts': "import '../support/processes/start.ts'",
   }).map(([path, text]) => aSourceFile(path, text))
@@ -76,7 +78,9 @@ describe('the tests that a change can reach', () => {
     ['apps/locales/de/desk/paper.json', 'built c rules'],
     ['docs/guides/voters.md', 'guide rules'],
     ['test/unit/b.test.ts', 'b rules'],
-    ['package-lock.json', 'b built c guide rules'],
+    ['test/fixtures/released.tar.gz', 'rules stored'],
+    ['test/support/basics/seed.ts', 'b built c guide rules stored'],
+    ['package-lock.json', 'b built c guide rules stored'],
   ] as const)
     it(`are ${expected} for ${changed}`, () => {
       const names = [...findReached(files, [changed])].flatMap(

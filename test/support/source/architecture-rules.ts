@@ -295,7 +295,6 @@ function usesOfChance(file: SourceFile): string[] {
 }
 
 /** Returns the path of an imported file; undefined for a package. */
-/** Returns the path of an imported file of the checkout; undefined for a package. */
 export function resolveImport(from: string, specifier: string): string | undefined {
   return specifier.startsWith('.') ? posix.join(posix.dirname(from), specifier) : undefined
 }

@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { filesBelow, ROOT, SOURCE_FOLDERS, sourceFiles } from '../../support/source/source-files.ts'
 import { DEEP_ONLY } from './deep-only.ts'
 import { planQueues, type Queues, SLICES, selectSlice } from './queue.ts'
@@ -19,9 +19,10 @@ const command = new Command('npm test --')
   .argument('[places...]', 'suites, folders or files in test/, or "all" (default: unit)')
   .option('--changed [commit]', 'only the files that the changes since a commit can reach (default: HEAD)')
   .option('--deep', 'add the deep tier, with a fresh seed unless PSEPHOS_SEED names one')
-  .option(
-    '--slice <hex>',
-    `add one of the ${SLICES} slices of the deep tier, chosen by a number or a commit's hash`,
+  .addOption(
+    new Option('--slice <hex>', `run one of ${SLICES} slices at full depth, chosen by a commit's hash`).env(
+      'PSEPHOS_SLICE',
+    ),
   )
   .option('--list', 'print the files, and run nothing')
   .option('--save-times', 'keep the times of this run for the order of later runs')
@@ -42,24 +43,29 @@ function print(line: string): void {
   process.stdout.write(`${line}\n`)
 }
 
-function selectFiles(): readonly string[] {
+/** Returns the paths that the arguments name. */
+function listPlaces(): readonly string[] {
   const places = command.args.length > 0 ? command.args : ['unit']
+  return places.map((place) =>
+    place === 'all' ? 'test' : `test/${place.replace(/^(?:\.\/)?test\/|\/$/g, '')}`,
+  )
+}
+
+function listChanged(since: string): readonly string[] {
+  return [
+    ['diff', '-z', '--name-only', '--no-renames', since, '--'],
+    ['ls-files', '-z', '--others', '--exclude-standard'],
+  ].flatMap((words) => execFileSync('git', words, { cwd: ROOT, encoding: 'utf8' }).split('\0').slice(0, -1))
+}
+
+function selectFiles(places: readonly string[], changed: readonly string[] | undefined): readonly string[] {
   const files = new Set(
-    places.flatMap((place) => {
-      const path = place === 'all' ? 'test' : `test/${place.replace(/^(?:\.\/)?test\/|\/$/g, '')}`
+    places.flatMap((path) => {
       const found = ALL.filter((file) => file === path || file.startsWith(`${path}/`))
       return found.length > 0 ? found : command.error(`error: ${path} has no tests`)
     }),
   )
-  if (options.changed === undefined) return [...files]
-
-  const list = (...words: readonly string[]): readonly string[] =>
-    execFileSync('git', words, { cwd: ROOT, encoding: 'utf8' }).split('\0').slice(0, -1)
-  const since = options.changed === true ? 'HEAD' : options.changed
-  const changed = [
-    ...list('diff', '-z', '--name-only', '--no-renames', since, '--'),
-    ...list('ls-files', '-z', '--others', '--exclude-standard'),
-  ]
+  if (changed === undefined) return [...files]
   return [...files.intersection(findReached(sourceFiles([...SOURCE_FOLDERS, 'scripts', 'test']), changed))]
 }
 
@@ -117,12 +123,13 @@ async function runQueues({ usual, deep }: Queues): Promise<boolean> {
   return passes.every(Boolean)
 }
 
-const files = selectFiles()
-// A file that is named runs, whatever its tier.
-const leftOut = new Set(
-  deepOnly.values().filter((file) => !command.args.some((place) => file.endsWith(place))),
-)
-const queues = planQueues(files, new Set(selectAtFullDepth()), leftOut, seconds)
+const places = listPlaces()
+const changed = options.changed ? listChanged(options.changed === true ? 'HEAD' : options.changed) : undefined
+// A file that is named or changed runs, whatever its tier.
+const leftOut = deepOnly.difference(new Set([...places, ...(changed ?? [])]))
+const queues = planQueues(selectFiles(places, changed), new Set(selectAtFullDepth()), leftOut, seconds)
+if (queues.usual.length + queues.deep.length === 0 && changed === undefined)
+  command.error('error: these tests are all in the deep tier; add --deep')
 
 if (options.list) print([...queues.usual, ...queues.deep.map((file) => `${file} (at full depth)`)].join('\n'))
 else process.exitCode = (await runQueues(queues)) ? 0 : 1

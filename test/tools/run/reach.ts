@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import { importsOf, resolveImport } from '../../support/source/architecture-rules.ts'
 import { SOURCE_FOLDERS, type SourceFile } from '../../support/source/source-files.ts'
 
-/** Every test depends on these. */
+/** Every test depends on these, and on the helpers that they import. */
 const SETTINGS = /^(?:package(?:-lock)?\.json|\.mocharc\.json|scripts\/loader.*|test\/support\/[^/]+)$/
 /** The tests of the repository's rules read every file. */
 const REPOSITORY = 'test/unit/repository/'
@@ -26,14 +26,17 @@ export function findImporters(files: readonly SourceFile[], paths: readonly stri
  */
 export function findReached(files: readonly SourceFile[], changed: readonly string[]): ReadonlySet<string> {
   if (changed.length === 0) return new Set()
-  if (changed.some((path) => SETTINGS.test(path))) return new Set(files.map(({ path }) => path))
+  const inTests = changed.filter((path) => !SOURCE_FOLDERS.some((folder) => path.startsWith(`${folder}/`)))
+  const isEverything = [...findImporters(files, inTests)].some((path) => SETTINGS.test(path))
+  if (isEverything) return new Set(files.map(({ path }) => path))
 
   const isBuilt = (path: string): boolean =>
     !path.endsWith('.md') && [...SOURCE_FOLDERS, 'scripts'].some((folder) => path.startsWith(`${folder}/`))
   const names = changed.flatMap((path) => {
-    const folder = posix.dirname(path)
-    if (path.endsWith('.ts')) return [`${posix.basename(folder)}/${posix.basename(path)}`]
-    return folder === '.' ? [path] : [posix.basename(path), `${folder}'`, `${folder}/$`]
+    const [name, folder] = [posix.basename(path), posix.basename(posix.dirname(path))]
+    if (path.endsWith('.ts')) return [`${folder}/${name}`]
+    // A test can compute a file's name, and then names only the folder.
+    return folder === '.' ? [name] : [name, `${folder}'`, `${folder}/$`, `${folder}/'`]
   })
   if (changed.some(isBuilt)) names.push('dist/', "'dist'")
 

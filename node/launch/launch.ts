@@ -11,6 +11,7 @@ import os from 'node:os'
 import { pathToFileURL } from 'node:url'
 import { ignoreError } from '../../core/base/unknown.ts'
 import { NodeError, type NodeErrorCode } from '../system/error.ts'
+import { loadFfi } from '../system/ffi.ts'
 import { findNodeExecutable, IS_SOURCE, installedPath, programPath } from '../system/installation.ts'
 import { flushOutput } from '../system/process/own-process.ts'
 import { GLIBC_TUNABLES, YOUNG_GENERATION } from './memory.ts'
@@ -45,16 +46,16 @@ export async function launchValidator(
   return forkValidator(request, signal)
 }
 
-/** Returns only if Node.js has no `node:ffi`, if the request is larger than a pipe, or if the system refuses. */
+/** Returns only if the request is larger than a pipe, or if the system refuses. Throws without `node:ffi`. */
 function tryReplaceProcess(request: StartRequest): void {
-  try {
-    using cleanup = new DisposableStack()
-    // Node.js would warn that `node:ffi` and `execve` are experimental.
-    const { emitWarning } = process
-    process.emitWarning = () => {}
-    cleanup.defer(() => Object.assign(process, { emitWarning }))
+  using cleanup = new DisposableStack()
+  // Node.js would warn that `node:ffi` and `execve` are experimental.
+  const { emitWarning } = process
+  process.emitWarning = () => {}
+  cleanup.defer(() => Object.assign(process, { emitWarning }))
+  const libc = loadFfi().dlopen(null, LIBC).functions
 
-    const libc = process.getBuiltinModule('node:ffi').dlopen(null, LIBC).functions
+  try {
     const ends = new Int32Array(2)
     // Node.js has no pipes that outlive an exec. Nothing reads this one yet, so the write must not wait.
     if (libc.pipe2(ends, constants.O_NONBLOCK) !== 0) return

@@ -55,6 +55,7 @@ export type NodeErrorCode =
   | 'fork'
   /** A quorum certified a block that this node cannot execute. */
   | 'divergence'
+  | 'unsupported-platform'
   | 'failed'
 
 /**

@@ -6,6 +6,7 @@
  * that it cannot tell ports apart.
  */
 import { closeSync, fstatSync, openSync, readFileSync } from 'node:fs'
+import { loadFfi } from '../ffi.ts'
 import type { SandboxPlan } from './confinement.ts'
 import type { SystemCall } from './system-calls.ts'
 
@@ -37,8 +38,6 @@ const SYSTEM_PATHS = [
   '/usr/share/nodejs',
   '/etc/localtime',
   '/usr/share/zoneinfo',
-  '/etc/ssl/openssl.cnf',
-  '/etc/pki/tls/openssl.cnf',
 ]
 
 /** Needs `no_new_privs`. Leaves out the paths that are missing. */
@@ -61,7 +60,7 @@ export function restrictFiles(call: SystemCall, { readable, outgoingPorts }: San
     closeSync(fd)
   }
   for (const path of listRuntimeFiles()) allow(path, READ_FILE | EXECUTE)
-  for (const path of [...SYSTEM_PATHS, ...readable]) allow(path, READ_FILE)
+  for (const path of [...SYSTEM_PATHS, findOpenSslConfig(), ...readable]) allow(path, READ_FILE)
 
   for (const port of abi >= PORTS_ABI ? outgoingPorts : []) {
     const rule = Buffer.alloc(16)
@@ -80,6 +79,13 @@ function tryOpenPath(path: string): number | undefined {
   } catch {
     return undefined
   }
+}
+
+/** Asks OpenSSL for its configuration file, whose folder depends on the build. Node.js exits if that is denied. */
+function findOpenSslConfig(): string {
+  const ffi = loadFfi()
+  const { functions } = ffi.dlopen(null, { CONF_get1_default_config_file: { arguments: [], return: 'ptr' } })
+  return ffi.toString(functions.CONF_get1_default_config_file()) ?? ''
 }
 
 /** Lists the paths of the running Node.js and its libraries. */

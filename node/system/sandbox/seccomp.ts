@@ -2,6 +2,7 @@
  * Denies the system calls by which a process under Landlock could still harm its user's files and processes
  * (seccomp(2)). A denied call fails with `EPERM`.
  */
+import { loadFfi } from '../ffi.ts'
 import { type CallNumbers, numberOfCall, type SystemCall } from './system-calls.ts'
 
 /** An instruction of classic BPF. A jump skips `ifTrue` or `ifFalse` instructions. */
@@ -143,7 +144,7 @@ export function restrictSystemCalls(call: SystemCall, mayConnect: boolean): void
 function encodeProgram(program: readonly Instruction[]): Uint8Array {
   const bytes = Buffer.from(new ArrayBuffer(16 + 8 * program.length))
   bytes.writeUInt16LE(program.length, 0)
-  bytes.writeBigUInt64LE(process.getBuiltinModule('node:ffi').getRawPointer(bytes.buffer) + 16n, 8)
+  bytes.writeBigUInt64LE(loadFfi().getRawPointer(bytes.buffer) + 16n, 8)
 
   for (const [index, [code, ifTrue, ifFalse, value]] of program.entries()) {
     const at = 16 + 8 * index

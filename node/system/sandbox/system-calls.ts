@@ -3,6 +3,7 @@
  * `asm-generic/unistd.h`.
  */
 import { getSystemErrorName } from 'node:util'
+import { loadFfi } from '../ffi.ts'
 
 /** A call's number on x64, and on arm64 if it exists there. */
 export type CallNumbers = readonly [x64: number, arm64?: number]
@@ -24,9 +25,8 @@ export function numberOfCall([x64, arm64]: CallNumbers): number | undefined {
   return process.arch === 'x64' ? x64 : arm64
 }
 
-/** Throws if Node.js was built without `node:ffi`. */
 export function bindSystemCalls(): SystemCall {
-  const { dlopen, getInt32 } = process.getBuiltinModule('node:ffi')
+  const { dlopen, getInt32 } = loadFfi()
   const { functions } = dlopen(null, {
     syscall: { arguments: ['i64', 'ptr', 'ptr', 'ptr', 'ptr', 'ptr'], return: 'i64' },
     __errno_location: { arguments: [], return: 'ptr' },

@@ -1,7 +1,13 @@
 /** The process that `psephos start` leaves behind, as Linux shows it. */
 
 import { strict as assert } from 'node:assert'
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import {
+  type ChildProcess,
+  type ChildProcessWithoutNullStreams,
+  type StdioOptions,
+  spawn,
+  spawnSync,
+} from 'node:child_process'
 import { once } from 'node:events'
 import {
   closeSync,
@@ -16,16 +22,19 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { text as readText } from 'node:stream/consumers'
 import { toHex } from '../../../core/base/bytes.ts'
 import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import { GLIBC_TUNABLES } from '../../../node/launch/memory.ts'
 import { PIPE_VARIABLE } from '../../../node/launch/request.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { assertFails, assertLacks, assertShows } from '../../support/doors/outcomes.ts'
 import { MAIN, psephosJson, requireBuild, until } from '../../support/processes/processes.ts'
 import { testnet } from '../../support/processes/town.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const PASSPHRASE = 'the passphrase of the town'
+const WITH_CHANNEL: StdioOptions = ['pipe', 'pipe', 'pipe', 'ipc']
 const VALIDATOR = join(ROOT, 'dist/node/main.js')
 
 /** Prints the modules that the process has loaded when it ends. */
@@ -75,9 +84,10 @@ function searchMemory(pid: number, patterns: readonly Uint8Array[]): readonly bo
   const children: ChildProcess[] = []
 
   /** Starts the node with the passphrase on two descriptors that Node.js would let an exec inherit. */
-  async function start(...nodeOptions: readonly string[]): Promise<Started> {
+  async function start(nodeOptions: readonly string[], stdio: StdioOptions = 'pipe'): Promise<Started> {
     const words = [...nodeOptions, MAIN, 'start', '--home', home, '--json', '--passphrase-file', '/dev/fd/40']
-    const child = spawn('bash', ['-c', 'exec "$@" 40<"$0" <"$0"', passphrase, process.execPath, ...words])
+    const script = ['-c', 'exec "$@" 40<"$0" <"$0"', passphrase, process.execPath, ...words]
+    const child = spawn('bash', script, { stdio }) as ChildProcessWithoutNullStreams
     children.push(child)
     let stderr = ''
     child.stderr.on('data', (text) => (stderr += text))
@@ -107,7 +117,7 @@ function searchMemory(pid: number, patterns: readonly Uint8Array[]): readonly bo
   after(() => rm(directory, { recursive: true, force: true }))
 
   it('takes the place of the command, with neither its code nor the passphrase, and shows no key', async () => {
-    const node = await start(`--import=data:text/javascript,${encodeURIComponent(PROBE)}`)
+    const node = await start([`--import=data:text/javascript,${encodeURIComponent(PROBE)}`])
     const { pid } = node
     const { keys } = await loadHomeWithKeys(home, async () => PASSPHRASE)
     const secrets = [keys.network, keys.validator!, keys.trusteeSeed!, Buffer.from(PASSPHRASE)]
@@ -144,17 +154,17 @@ function searchMemory(pid: number, patterns: readonly Uint8Array[]): readonly bo
     assertLacks(loaded, '/dist/program/')
   })
 
-  it('is a child if Node.js cannot make the pipe, and does not outlive the command', async () => {
-    const node = await start('--no-experimental-ffi')
+  it('is a child if the command has a channel to its parent, and does not outlive the command', async () => {
+    const node = await start([], WITH_CHANNEL)
     const [child] = readProcess(node.pid, `task/${node.pid}/children`).split(' ').map(Number)
     assert.ok(readProcess(child!, 'cmdline').includes(VALIDATOR))
     await assertReloads(node)
 
     const words = [MAIN, 'start', '--home', home, '--passphrase-file', passphrase, '--json']
-    const [replaced, forked] = [[], ['--no-experimental-ffi']].map((options) => {
-      const { status, stdout, stderr } = spawnSync(process.execPath, [...options, ...words], {
-        encoding: 'utf8',
-      })
+    const [replaced, forked] = await Array.fromAsync(['pipe' as const, WITH_CHANNEL], async (stdio) => {
+      const second = spawn(process.execPath, words, { stdio })
+      const outputs = [second.stdout!, second.stderr!].map(readText)
+      const [[status], stdout = '', stderr] = await Promise.all([once(second, 'close'), ...outputs])
       return { status, stdout, stderr }
     })
     assert.deepEqual([replaced!.status, JSON.parse(replaced!.stdout).error.code], [1, 'home-in-use'])
@@ -162,6 +172,13 @@ function searchMemory(pid: number, patterns: readonly Uint8Array[]): readonly bo
 
     node.child.kill('SIGKILL')
     await node.ended
+  })
+
+  it('does not start without node:ffi, and names it', () => {
+    const words = ['--no-experimental-ffi', MAIN, 'start', '--home', home, '--passphrase-file', passphrase]
+    const { status, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8', timeout: MAX_WAIT_MS })
+    assert.equal(status, 1)
+    assertFails(stderr, 'unsupported-platform', 'node:ffi')
   })
 
   it('reads nothing if it is started by hand, even with the variables of a running node', () => {

@@ -1,12 +1,13 @@
 /** `test/e2e/confinement.test.ts` has an intruder in the real web server. */
 import { strict as assert } from 'node:assert'
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { type Confinement, PLAN_VARIABLE, REPORT_FD } from '../../../../node/system/sandbox/confinement.ts'
 import { type ConfinedOptions, startConfined } from '../../../../node/system/sandbox/start-confined.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { until } from '../../../support/journeys/until.ts'
@@ -38,6 +39,24 @@ function run(
   })
 }
 
+/** Runs the sandbox itself, so that variables reach it. They stand in for another build of Node.js. */
+function confineWith(variables: NodeJS.ProcessEnv, secret: string): Confinement {
+  const plan = {
+    command: ['--eval', ''],
+    readable: [ROOT],
+    outgoingPorts: [],
+    niceness: 0,
+    secrets: [secret],
+    parentPid: process.pid,
+  }
+  const { output, stderr } = spawnSync(process.execPath, [join(ROOT, 'node/system/sandbox/confine.ts')], {
+    env: { ...variables, [PLAN_VARIABLE]: JSON.stringify(plan) },
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+    encoding: 'utf8',
+  })
+  return JSON.parse(output[REPORT_FD] || assert.fail(stderr))
+}
+
 describe('a confined child', () => {
   before(function () {
     skipWithout(this, LINUX)
@@ -63,6 +82,18 @@ describe('a confined child', () => {
   it('runs unconfined if Node.js needs a file that the sandbox denies', async () => {
     const needFile = (directory: string) => ({ nodeOptions: ['--require', join(directory, 'secret')] })
     assert.deepEqual(await run('console.log(1)', needFile), ['failed', '1'])
+  })
+
+  it("reads OpenSSL's configuration in any folder, but not the files beside it", () =>
+    inTemporaryDirectory(async (directory) => {
+      const [OPENSSL_CONF, secret] = [join(directory, 'openssl.cnf'), join(directory, 'secret')]
+      for (const path of [OPENSSL_CONF, secret]) writeFileSync(path, '')
+      assert.deepEqual(confineWith({ OPENSSL_CONF }, secret), { isConfined: true })
+    }))
+
+  it('names node:ffi if Node.js lacks it', () => {
+    const confinement = confineWith({ NODE_OPTIONS: '--no-experimental-ffi' }, ROOT)
+    assert.match(confinement.isConfined ? '' : confinement.detail, /node:ffi/)
   })
 
   it('ends with a killed parent, although it ignores its input', () =>

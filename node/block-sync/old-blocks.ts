@@ -23,7 +23,7 @@ import type { CommonDependencies } from '../chain/chain.ts'
 import type { OldBlock } from '../chain/old-block.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
 import { collectResponse } from './collect-response.ts'
-import { BLOCKS_TIMEOUT_MS, CUT_PATIENCE_MS } from './limits.ts'
+import { BLOCKS_TIMEOUT_MS, CUT_PATIENCE_MS, PENALTY_BAD_BLOCK } from './limits.ts'
 
 /** The heights `from` to `to`, both included. `id` is that of the block at `to`, in hexadecimal. */
 export interface OldRange {
@@ -89,13 +89,13 @@ export class OldBlockFetcher {
     return clock.monotonic() - this.#shortSince >= CUT_PATIENCE_MS ? joined : undefined
   }
 
-  /** A wrong block gets no penalty, because an older release sends its own damaged blocks unchecked. */
+  /** Penalises a wrong block, because an honest node checks its own blocks before it sends them. */
   async #fetchCopies(
     peer: PeerName,
     { from, to, id }: OldRange,
     signal: AbortSignal,
   ): Promise<readonly OldBlock[] | Exclude<PeerFailure, 'slow'>> {
-    const { clock, logger } = this.#dependencies
+    const { clock, logger, transport } = this.#dependencies
     const chunks: Uint8Array[] = []
     // A response ends at a limit of bytes.
     while (from + chunks.length <= to) {
@@ -114,7 +114,10 @@ export class OldBlockFetcher {
     for (const chunk of chunks.toReversed()) {
       const certified = decodeCertifiedBlock(chunk)
       const proven = certified.ok ? verifyOldBlock(certified.value, this.#options) : certified
-      if (!certified.ok || !proven.ok || proven.value.id !== expected) return 'wrong'
+      if (!certified.ok || !proven.ok || proven.value.id !== expected) {
+        transport.penalise(peer, PENALTY_BAD_BLOCK, 'a wrong old block')
+        return 'wrong'
+      }
 
       const block = unwrap(decodeBlock(certified.value.block))
       blocks.push({ block, certificate: certified.value.certificate })

@@ -22,8 +22,8 @@ export function isNamedBlockAttached(message: Message, bytes: Uint8Array | undef
 
 /**
  * Whether a newly proposed block lists the same transaction twice. An honest proposer never builds such a
- * block. The peer that forwarded it is not to blame, because older releases forward such blocks. Returns
- * false if a quorum has already prepared the block, because this node must then follow the quorum.
+ * block, and an honest peer never forwards it. Returns false if a quorum has already prepared the block,
+ * because this node must then follow the quorum.
  */
 export function hasDuplicateTransaction(message: Message, { items }: ReferringBlock): boolean {
   if (message.kind !== 'proposal' || message.prepares.length > 0) return false

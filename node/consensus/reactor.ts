@@ -234,8 +234,7 @@ export class ConsensusReactor {
     // ids, and forwarding the larger copy would waste the bandwidth and time of honest peers.
     if (this.#signerLimits.wasForwarded(signed) && !findOnlyIds(blockBytes)) return 'ignore'
     const block = decodeReferring(blockBytes)
-    if (!block.ok) return 'reject'
-    if (hasDuplicateTransaction(message, block.value)) return 'ignore'
+    if (!block.ok || hasDuplicateTransaction(message, block.value)) return 'reject'
 
     // Mark the message as seen only after its block is complete. A peer may send a valid message with wrong
     // transaction ids, and that copy must not make the node ignore a correct copy.

@@ -60,6 +60,11 @@ async function receiveGossipedTransactions(
 ): Promise<ValidationResult> {
   const batch = decodeTransactionBatch(payload)
   if (!batch.ok) return 'reject'
+  // No honest node sends or forwards an accelerator (extra data that speeds up verification) of this length.
+  const isPadded = batch.value.some(
+    ({ bytes, accelerator }) => (accelerator?.length ?? 0) > MAX_ACCELERATOR_RATIO * bytes.length,
+  )
+  if (isPadded) return 'reject'
 
   // Wait until the verifier has space. Meanwhile further messages stay in the gossip queue, which has a limit
   // for each peer. So a node reads transactions no faster than it can verify them.
@@ -75,13 +80,7 @@ async function receiveGossipedTransactions(
   // as valid. An honest node may forward a batch because one transaction is valid, without having verified
   // the rest. With a stricter rule, an attacker could make honest nodes penalise each other.
   if (invalid.length > 0) return invalid.length === outcomes.length ? 'reject' : 'ignore'
-
-  // Do not forward a batch in which a ballot's accelerator (extra data that speeds up verification) is too
-  // large. Do not blame the sender either, because older releases forward such batches.
-  const isPadded = batch.value.some(
-    ({ bytes, accelerator }) => (accelerator?.length ?? 0) > MAX_ACCELERATOR_RATIO * bytes.length,
-  )
-  return !isPadded && outcomes.some(({ code }) => code === 'accepted') ? 'accept' : 'ignore'
+  return outcomes.some(({ code }) => code === 'accepted') ? 'accept' : 'ignore'
 }
 
 async function receiveGossipedBlock(

@@ -97,13 +97,20 @@ export async function anObserverHub({ genesis, networkId, state }: TestChain) {
 
   const start = async (name: string, database: ChainDatabase, tampering: Tampering = {}, logger = SILENT) => {
     const failures: unknown[] = []
+    const transport = hub.transport(peerIdOf(name))
+    const penalised = new Set<string>()
+    const penalise = transport.penalise.bind(transport)
+    transport.penalise = (peer, ...penalty) => {
+      penalised.add(peer)
+      penalise(peer, ...penalty)
+    }
     const node = await startStoppableNode(
       { name, genesis, networkId, keys: {} },
       {
         ...aDisk(),
         database,
         clock,
-        transport: tamperWith(hub.transport(peerIdOf(name)), tampering),
+        transport: tamperWith(transport, tampering),
         verifier: createInlineVerifier({ clock }),
         random: seededRandom(name),
         logger,
@@ -119,6 +126,7 @@ export async function anObserverHub({ genesis, networkId, state }: TestChain) {
       /** The errors that have stopped the node, and all damage that it has reported. */
       failures,
       history,
+      hasPenalised: (peer: string) => penalised.has(peerIdOf(peer)),
       isComplete: () => history().missingBlocks + history().missingElections === 0,
       ask: async (protocol: Protocol, request: Uint8Array) => {
         let isSettled = false

@@ -289,6 +289,8 @@ describe('a node with a gap', () => {
 
       const peer = await start('peer', await whole())
       await runUntil(joiner.isComplete)
+      const sendsWrongBlocks = what === 'changes headers' || what === 'changes certificates'
+      assert.deepEqual([joiner.hasPenalised('liar'), joiner.hasPenalised('peer')], [sendsWrongBlocks, false])
       await assertSameHistory(joiner, peer, [old, ended, open])
       await assertSound(database, chain)
     })

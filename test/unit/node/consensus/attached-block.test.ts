@@ -46,12 +46,10 @@ async function aStage() {
 }
 
 describe('T32 a gossiped block', () => {
-  it('is neither hashed nor forwarded if it names a transaction twice', async () => {
+  it('is held against its sender if it names a transaction twice', async () => {
     const { network, ballot, headerOf, propose } = await aStage()
     const twice = [ballot.bytes, ballot.bytes]
-    assert.equal(await propose(headerOf(twice), twice), 'ignore')
-    // Hashing would show that the root is wrong, and the verdict would be `reject`.
-    assert.equal(await propose(headerOf([]), twice), 'ignore')
+    assert.equal(await propose(headerOf(twice), twice), 'reject')
     await network.stopAll()
   })
 

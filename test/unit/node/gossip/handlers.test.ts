@@ -71,7 +71,7 @@ describe('a batch with a good ballot and a forged draft', () => {
 })
 
 describe('a valid transaction with padding in the place of an accelerator', () => {
-  it('is taken, but the padding is neither kept nor passed on, and not held against its sender', async () => {
+  it('is kept without the padding, and held against a peer that gossips it', async () => {
     const on = await aNodeChain()
     const now = on.clock.now()
     const draft = aDraft({ opensAt: now + 60_000, closesAt: now + 120_000 })
@@ -86,8 +86,8 @@ describe('a valid transaction with padding in the place of an accelerator', () =
     assert.equal((await adding)[0]?.code, 'accepted')
     assert.deepEqual(kept(), [bytes.length, undefined])
     const other = await aNodeChain()
-    assert.equal(await judgeOf(other)('stranger', batch), 'ignore')
-    assert.equal(other.mempool.size, 1)
+    assert.equal(await judgeOf(other)('stranger', batch), 'reject')
+    assert.equal(other.mempool.size, 0)
   })
 
   it('differs from every honest ballot by its proportion', () => {

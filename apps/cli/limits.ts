@@ -33,8 +33,8 @@ export const OPENING_WAIT_MS = 60_000
  * load the ledger's code.
  */
 export const PROTOCOL_VERSION_MAX = 7
-/** The oldest protocol version of a new network, because officers cannot work on older ones. */
-export const PROTOCOL_VERSION_MIN = 6
+/** The oldest protocol version of a new network, because officers cannot draft on older ones. */
+export const PROTOCOL_VERSION_MIN = 7
 /**
  * Maximum number of validators in a demo. With this many processes, one machine still finishes the demo in
  * minutes.

@@ -28,7 +28,6 @@ import { textsFor } from './languages.ts'
 import { FORM_BYTES_MAX, KEYS_OPEN_MS } from './limits.ts'
 import { BackgroundWork } from './model/background-work.ts'
 import { Keyring } from './model/keyring.ts'
-import { mayNeedOlderDesk } from './model/members.ts'
 import { NetworkCache } from './model/network-cache.ts'
 import { PRACTICE, Practice } from './model/practice/practice.ts'
 import { readForm } from './pages/forms.ts'
@@ -86,10 +85,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const session = createSession(systemRandom)
   const work = new BackgroundWork()
   const connection = openNetwork(folder)
-  const keyring = new Keyring(folder, KEYS_OPEN_MS, async (uuid) => {
-    const network = await connection.current()
-    return network !== undefined && mayNeedOlderDesk(network, uuid)
-  })
+  const keyring = new Keyring(folder)
   const practice = new Practice(folder)
 
   const server = fastify({ bodyLimit: FORM_BYTES_MAX, exposeHeadRoutes: false })

@@ -24,7 +24,5 @@ export function logInAddress(desk: string, nonce: string, returnTo: string): str
   const url = new URL('log-in', enrolmentServerAddress(desk))
   url.searchParams.set('nonce', nonce)
   url.searchParams.set('return', returnTo)
-  // Without this, a server of release 0.9 puts the token itself into the browser's history.
-  url.searchParams.set('by', 'reference')
   return url.href
 }

@@ -8,7 +8,6 @@ import { equalBytes } from '../../core/base/bytes.ts'
 import type { CodedError, Result } from '../../core/base/result.ts'
 import { decodeGovernanceProof, decodeValidatorsProof } from '../../core/ledger/proofs/queries-ssz.ts'
 import { verifyGovernance, verifyValidators } from '../../core/ledger/proofs/verify-proofs.ts'
-import { applies } from '../../core/ledger/protocol-version.ts'
 import { amendedAt, holdersOf } from '../../core/ledger/state/amendments.ts'
 import type { Office } from '../../core/ledger/state/measure.ts'
 import { findInstitution, type Institution } from '../../core/ledger/state/offices.ts'
@@ -68,13 +67,7 @@ export async function officesAfter(
 /** Applies certified amendments to the genesis file. */
 export function certifiedGenesis(
   genesis: Genesis,
-  {
-    amendments,
-    height,
-    time,
-    governance,
-  }: Pick<CertifiedGovernance, 'amendments' | 'height' | 'time'> &
-    Partial<Pick<CertifiedGovernance, 'governance'>>,
+  { amendments, height, time }: Pick<CertifiedGovernance, 'amendments' | 'height' | 'time'>,
 ): CertifiedGenesis {
   const network = { genesis, inside: { amendments } }
   const next = amendedAt(genesis, amendments, height + 1)
@@ -96,10 +89,7 @@ export function certifiedGenesis(
     if (present === undefined) return trustee
     const { name, publicKey } = findInstitution(network, present.publicKey)?.holder ?? present
     const isSeated = next.trustees.some((seated) => equalBytes(seated.publicKey, publicKey))
-    if (isSeated && equalBytes(publicKey, trustee.publicKey)) return trustee
-    // Before protocol version 7, the ledger keeps an institution's name for the key that holds its office.
-    const hasName = isSeated || (governance !== undefined && applies('rotations', governance.version))
-    return { name: hasName ? name : `${name} (new key)`, publicKey }
+    return isSeated && equalBytes(publicKey, trustee.publicKey) ? trustee : { name, publicKey }
   }
 
   return {

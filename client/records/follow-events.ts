@@ -2,7 +2,6 @@
 import { toHex } from '../../core/base/bytes.ts'
 import { without } from '../../core/base/lists.ts'
 import type { Abortable, EventOptions, NetworkEvent } from '../api.ts'
-import { PsephosError } from '../error.ts'
 import { EVENTS_READ_MS, FOLLOW_PAUSE_MS } from '../limits.ts'
 import { type ChainReader, retryWhileBusy } from '../queries/certified-reads.ts'
 import { type OpenReader, startFollowing } from '../queries/following.ts'
@@ -17,7 +16,7 @@ export async function* followEvents(
 ): AsyncGenerator<NetworkEvent> {
   const { reader, unlessEnded, patiently } = startFollowing(open, signal)
   const feed = new EventFeed(reader, selectEvents(toHex(reader.trust.networkId), options))
-  let batch = await unlessEnded(() => retryWhileBusy(reader, () => feed.read())).catch(explainNoPeer)
+  let batch = await unlessEnded(() => retryWhileBusy(reader, () => feed.read()))
   let told = new Set<unknown>()
   if (batch.isBehind)
     open().onWarning?.(
@@ -48,12 +47,4 @@ export function streamEvents(
   options: EventOptions & Abortable,
 ): AsyncGenerator<NetworkEvent> {
   return followEvents(() => reader, options)
-}
-
-function explainNoPeer(error: unknown): never {
-  if (!(error instanceof PsephosError) || error.code !== 'no-peer') throw error
-  throw new PsephosError(
-    'no-peer',
-    `${error.message}. If a node does run, check that it has psephos 0.10 or later`,
-  )
 }

@@ -28,7 +28,7 @@ describe('a log-in at glewlwyd', () => {
         assert.match(trial.stdout + trial.stderr, /ok +log-in: it fits "Ada Nguyen"/)
         await open([1], async () => {
           const entry = anOpenEntry({ network: networkId, election: LOG_IN_ELECTION })
-          const form = await redirectOf(`${desk}log-in?nonce=${entry.nonce}&return=${desk}&by=reference`)
+          const form = await redirectOf(`${desk}log-in?nonce=${entry.nonce}&return=${desk}`)
           const back = await redirectOf(await logIn(form))
           const token = await fetchToken({ desk, reference: back.split('.').at(-1)! })
           const answer = await fetch(`${desk}entries`, {

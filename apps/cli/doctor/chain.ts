@@ -6,7 +6,7 @@ import { longestRestMs, NEWEST_VERSION } from '../../../core/ledger/protocol-ver
 import { amendedAt } from '../../../core/ledger/state/amendments.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
 import { withClient } from '../../office/network/connection.ts'
-import { isTooOld, versionIn } from '../../office/network/require-version.ts'
+import { canDraftIn, versionIn } from '../../office/network/require-version.ts'
 import type { CommandContext } from '../context.ts'
 import { type CheckBasis, type DoctorResult, resultMakers, type Verdicts } from './check-results.ts'
 import { BLOCK_DELAY_MS } from './limits.ts'
@@ -67,9 +67,9 @@ function judgeBlock(
 function judgeVersion(version: number, protocol: Verdicts): DoctorResult {
   const text = `the network has protocol version ${version}`
   if (version > NEWEST_VERSION) return protocol.warn(text, 'install a newer psephos on this machine')
-  if (!isTooOld(version)) return protocol.ok(text)
+  if (canDraftIn(version)) return protocol.ok(text)
   return protocol.warn(
-    `${text}, in which this release cannot hold elections`,
+    `${text}, in which this release cannot draft elections`,
     `ask the validators to upgrade to version ${NEWEST_VERSION}: psephos governance --help`,
   )
 }

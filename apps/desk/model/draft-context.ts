@@ -8,7 +8,7 @@ import { lookUpIn } from '../../office/acts/draft/publish.ts'
 import type { Problem } from '../../office/base/diagnostics/problem.ts'
 import { loadDraftFiles } from '../../office/importing/drafts/appearance/load.ts'
 import type { DraftFileContext } from '../../office/importing/drafts/draft-file.ts'
-import { lacksSecrecy } from '../../office/network/require-version.ts'
+import { versionIn } from '../../office/network/require-version.ts'
 import { type DraftContent, fieldsIn } from '../store/draft.ts'
 import { heldKey } from '../store/keys.ts'
 import type { Desk } from './desk.ts'
@@ -32,7 +32,7 @@ export async function planContext(desk: Desk, file: unknown, directory: string):
   const { value: governance } = await network.governance()
   return {
     ...(await fetchDraftContext(desk)),
-    lacksSecrecy: governance && lacksSecrecy(governance),
+    version: governance && versionIn(governance),
     networkId: network.trust.networkId,
     administrator: held ?? network.members.administrators[0]!.publicKey,
     offices: await network.knownOffices(),

@@ -12,12 +12,11 @@ import type { SigningKey } from '../../office/network/session.ts'
 import { KEYS_OPEN_MS } from '../limits.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type DeskOffice, OFFICES, openKey } from '../store/keys.ts'
-import { encryptLists, type OlderNeed } from '../store/plain-lists.ts'
+import { encryptLists } from '../store/plain-lists.ts'
 
 export class Keyring {
   readonly #folder: DeskFolder
   readonly #openMs: number
-  readonly #isNeeded: OlderNeed | undefined
   readonly #open = new Map<DeskOffice, { readonly privateKey: Uint8Array; readonly until: number }>()
   readonly #separate: Keyring[] = []
   readonly #held = new Set<SigningKey>()
@@ -26,8 +25,7 @@ export class Keyring {
   /** The personal data that was typed into unsent forms since the last locking (`unsent.ts`). */
   readonly edits: Map<string, { readonly encrypted: string; readonly plain: string }> = new Map()
 
-  constructor(folder: DeskFolder, openMs: number = KEYS_OPEN_MS, isNeeded?: OlderNeed) {
-    this.#isNeeded = isNeeded
+  constructor(folder: DeskFolder, openMs: number = KEYS_OPEN_MS) {
     this.#folder = folder
     this.#openMs = openMs
   }
@@ -57,7 +55,7 @@ export class Keyring {
       this.#try(second, passphrase).catch(ignoreError),
     )
     await Promise.all([this.#try(office, passphrase), ...others])
-    if (this.#lasting.size > 0) await encryptLists(this.#folder, this.#isNeeded)
+    if (this.#lasting.size > 0) await encryptLists(this.#folder)
     return this.key(office)
   }
 
@@ -81,7 +79,7 @@ export class Keyring {
 
   /** Returns a keyring for one purpose, such as a meeting. It is unlocked apart, but also locks with this one. */
   separate(openMs: number): Keyring {
-    this.#separate.push(new Keyring(this.#folder, openMs, this.#isNeeded))
+    this.#separate.push(new Keyring(this.#folder, openMs))
     return this.#separate.at(-1)!
   }
 

@@ -13,7 +13,6 @@ import { type GroupPosition, readPosition } from '../../office/network/queries/m
 import { type PaperGroup, requirePapers } from '../../office/network/queries/papers.ts'
 import { canHaveResult } from '../../office/network/queries/records.ts'
 import { type GroupSelection, paperMembers, singleMember } from '../../office/network/queries/selection.ts'
-import { isTooOld } from '../../office/network/require-version.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { electionFile, fileSchema, STRINGS_BY_NAME } from '../store/json-file.ts'
 import type { CachedRead, NetworkCache } from './network-cache.ts'
@@ -62,13 +61,6 @@ export async function readPlace(network: NetworkCache, id: string): Promise<Cach
     ...reading,
     ...present({ value, problem }),
   }
-}
-
-/** Whether release 0.9 must still finish a vote, with its papers and copies, or the silent network leaves that open. */
-export async function mayNeedOlderDesk(network: NetworkCache, id: string): Promise<boolean> {
-  const { value, problem } = await readPlace(network, id)
-  if (value === undefined) return problem !== undefined
-  return value.versions.some((member) => isTooOld(member) && member.waitsFor !== undefined)
 }
 
 /** Returns an election that the network does not show. */

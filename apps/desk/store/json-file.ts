@@ -118,7 +118,7 @@ export function fileSchema<Shape extends z.ZodRawShape>(
 
 /**
  * Describes a file of version 2. `migrate` gives the fields that replace those of a file of version 1. Such a file is
- * converted when it is read, and stored with its next change. So a desk that only looks leaves it to release 0.9.
+ * converted when it is read, and stored with its next change.
  */
 export function migratedSchema<Shape extends z.ZodRawShape, Old extends z.ZodRawShape>(
   shape: Shape,

@@ -14,18 +14,14 @@ import { isListOfNames, listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { findListKind } from './keys.ts'
 
-/** Says whether release 0.9, which cannot read encrypted lists, may still need an election's files. */
-export type OlderNeed = (uuid: string) => Promise<boolean>
-
-/** Encrypts the lists of all other elections, as far as their keys are open. */
-export async function encryptLists(desk: DeskFolder, isNeeded?: OlderNeed): Promise<void> {
+/** Encrypts the lists of all elections, as far as their keys are open. */
+export async function encryptLists(desk: DeskFolder): Promise<void> {
   const kind = findListKind(desk)
   for (const uuid of await electionsIn(desk)) {
     const folder = join(desk.path, 'elections', uuid)
     for (const name of await listFilesBelow(folder).catch(() => [])) {
       const path = join(folder, name)
       if (!isListOfNames(name.split('/')) || (await loadKind(path)) === kind) continue
-      if (await isNeeded?.(uuid)) break
       await changeFile(path, () => readInput(path, HANDOVER_BYTES_MAX)).catch((error: unknown) => {
         // A full disk or one unreadable file must not keep the clerk from signing.
         if (!isFailure(error) && !(error instanceof LockedError)) throw error

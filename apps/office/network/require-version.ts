@@ -1,7 +1,7 @@
 /**
  * Officers need protocol version 6 or later; nodes, voters and readers do not. Each plan assumes the rules of
  * version 6, so older networks and elections are refused here. An election keeps the rules under which it was
- * drafted.
+ * drafted. A new election needs version 7, because the default terms rely on its sealing of small subtotals.
  */
 
 import type { CertifiedGovernance } from '../../../client/types.ts'
@@ -9,7 +9,7 @@ import { applies } from '../../../core/ledger/protocol-version.ts'
 import { hasEnded } from '../../../core/ledger/record/status.ts'
 import type { WholeAct } from '../../../core/ledger/types.ts'
 import { say } from '../base/diagnostics/message.ts'
-import { Refusal } from '../base/diagnostics/refusal.ts'
+import { Refusal, refusal } from '../base/diagnostics/refusal.ts'
 import { type MemberOrRecord, toRecord } from './queries/records.ts'
 
 /** Returns the protocol version in force at the height of this certified answer. */
@@ -18,9 +18,15 @@ export function versionIn({ governance, height }: CertifiedGovernance): number {
   return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version
 }
 
-/** Whether the ledger's rules for new elections lack the sealing of small subtotals. */
-export function lacksSecrecy(read: CertifiedGovernance): boolean {
-  return !applies('secrecy', versionIn(read))
+/** Whether officers can draft new elections on a network of this version. */
+export function canDraftIn(version: number): boolean {
+  return applies('secrecy', version)
+}
+
+/** Refuses a new election on an older network. */
+export function findDraftingFault(version?: number): ReturnType<typeof refusal<'wrong-version'>> | undefined {
+  if (version === undefined || canDraftIn(version)) return undefined
+  return refusal('wrong-version', say.draft['needs-version']({ version: `${version}` }), 'upgrade-protocol')
 }
 
 /** Whether a network's version, or the one under which an election was drafted, is below 6. */

@@ -564,11 +564,11 @@ function listOutdatedProtocolTasks({ node, network, atHome }: Facts): Tasks {
   if (network === undefined || network.isCatchingUp) return []
   const { version, upgrade, knownTo } = network.protocol
   const decided = upgrade?.version ?? version
-  const isTooOld = !applies('reconciliation', decided)
+  const isTooOld = !applies('secrecy', decided)
   if (!isTooOld && (decided >= knownTo || node?.role !== 'validator')) return []
 
   const why = isTooOld
-    ? 'is too old for the clerks and commands of this release'
+    ? 'is too old for clerks to draft elections with this release'
     : `lacks the protections of version ${knownTo}, which CHANGELOG.md lists`
   const advise = (advice: string, command = ['list']): Tasks => [
     {

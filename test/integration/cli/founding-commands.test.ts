@@ -214,11 +214,11 @@ describe('psephos genesis', () => {
       await done('genesis join --home @city @again.json')
     }))
 
-  it('begins with the newest protocol version, or with version 6, and with no older one', () =>
+  it('begins with the newest protocol version, or with version 7, and with no older one', () =>
     withFounders(async ({ create, done, run }) => {
       assert.equal((await done(`${CREATE} @newest.json ${create}`)).protocolVersion, NEWEST_VERSION)
-      assert.equal((await done(`${CREATE} @sixth.json ${create} --protocol 6`)).protocolVersion, 6)
-      assertFails(await run(`${CREATE} @first.json ${create} --protocol 5`), 'usage', '--protocol')
+      assert.equal((await done(`${CREATE} @seventh.json ${create} --protocol 7`)).protocolVersion, 7)
+      assertFails(await run(`${CREATE} @sixth.json ${create} --protocol 6`), 'usage', '--protocol')
     }))
 
   it('refuses cards that were altered, are of another office, or are none', () =>

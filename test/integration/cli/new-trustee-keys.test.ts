@@ -3,6 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
 import { electionCeremony } from '../../../core/ledger/state/state.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
@@ -16,7 +17,7 @@ import {
 } from '../../support/ledger/governance-builders.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { YES_NO } from '../../support/office/check-numbers.ts'
-import { BARE_TERMS } from '../../support/office/publication.ts'
+import { BARE_TERMS, draftOnLedger, takesDrafts } from '../../support/office/publication.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
 interface Scene {
@@ -49,8 +50,10 @@ function withScene(protocolVersion: number, use: (scene: Scene) => Promise<void>
     await use({
       chain,
       draft: async (file = usual) =>
-        JSON.parse(succeeded(await run('election', 'draft', file, '--key', administrator, '--json')))
-          .election,
+        takesDrafts(chain)
+          ? JSON.parse(succeeded(await run('election', 'draft', file, '--key', administrator, '--json')))
+              .election
+          : draftOnLedger(chain, fields),
       makeKey: (uuid) => {
         // The builder finds a trustee's private key by its name.
         const { draft } = b.recordOf(chain, uuid)
@@ -87,19 +90,6 @@ for (const version of [6, 7])
   describe(`a trustee with new keys, in protocol version ${version}`, () => {
     const rotation = aNewTrusteeKey('trustee 2', 'trustee 3', version === 7)
 
-    it('makes the key of an election that was drafted between the decision and the switch', () =>
-      withScene(version, async ({ chain, draft, makeKey, publishRoll }) => {
-        decideOffices(chain, 6, rotation)
-        const from = chain.state.inside.amendments[0]!.measure.from
-        const uuid = await draft()
-        assert.ok(chain.state.head.height < from)
-        assert.equal(secondKeyOf(chain, uuid), toHex(b.keyOf('trustee 3')))
-        while (chain.state.head.height < from) b.extend(chain, [])
-        makeKey(uuid)
-        assert.equal(await draft(), uuid, 'the file still stands for its election')
-        succeeded(await publishRoll(uuid))
-      }))
-
     it('stays fit for return codes through two rotations before the roll', () =>
       withScene(version, async ({ chain, draft, makeKey, publishRoll }) => {
         const uuid = await draft()
@@ -118,18 +108,35 @@ for (const version of [6, 7])
         changeOffices(chain, version === 6 ? removal : aNewTrusteeKey('trustee 2', 'trustee 3', false))
         assertFails(await publishRoll(uuid), 'return-codes-unfit')
       }))
-
-    it('has its newest key in a corrected copy', () =>
-      withScene(version, async ({ chain, draft, makeKey, correct }) => {
-        decideOffices(chain, 4, rotation)
-        const original = await draft()
-        for (let i = 0; i < 3; i++) b.extend(chain, [])
-        changeOffices(chain, aNewTrusteeKey('trustee 2', 'trustee 4', version === 7, 'trustee 3'))
-        const copy = await draft(await correct(original))
-        assert.deepEqual(b.recordOf(chain, copy).draft.trustees[1], {
-          name: 'trustee 2',
-          publicKey: b.keyOf('trustee 4'),
-        })
-        makeKey(copy)
-      }))
   })
+
+describe('a trustee with new keys, in a new draft', () => {
+  const rotation = aNewTrusteeKey('trustee 2', 'trustee 3', true)
+
+  it('makes the key of an election that was drafted between the decision and the switch', () =>
+    withScene(NEWEST_VERSION, async ({ chain, draft, makeKey, publishRoll }) => {
+      decideOffices(chain, 6, rotation)
+      const from = chain.state.inside.amendments[0]!.measure.from
+      const uuid = await draft()
+      assert.ok(chain.state.head.height < from)
+      assert.equal(secondKeyOf(chain, uuid), toHex(b.keyOf('trustee 3')))
+      while (chain.state.head.height < from) b.extend(chain, [])
+      makeKey(uuid)
+      assert.equal(await draft(), uuid, 'the file still stands for its election')
+      succeeded(await publishRoll(uuid))
+    }))
+
+  it('has its newest key in a corrected copy', () =>
+    withScene(NEWEST_VERSION, async ({ chain, draft, makeKey, correct }) => {
+      decideOffices(chain, 4, rotation)
+      const original = await draft()
+      for (let i = 0; i < 3; i++) b.extend(chain, [])
+      changeOffices(chain, aNewTrusteeKey('trustee 2', 'trustee 4', true, 'trustee 3'))
+      const copy = await draft(await correct(original))
+      assert.deepEqual(b.recordOf(chain, copy).draft.trustees[1], {
+        name: 'trustee 2',
+        publicKey: b.keyOf('trustee 4'),
+      })
+      makeKey(copy)
+    }))
+})

@@ -1,9 +1,10 @@
-/** Officers need protocol version 6 or later. Readers do not. */
+/** Officers need protocol version 6 or later, and 7 to draft. Readers need neither. */
 
 import { strict as assert } from 'node:assert'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { TEXTS as DESK_TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { Administrator } from '../../../apps/office/library/office.ts'
 import { toHex } from '../../../core/base/bytes.ts'
@@ -20,6 +21,7 @@ import { bringList } from '../../support/desk/registrar.ts'
 import { assertLacks, assertShows, exits, failure, withFields } from '../../support/doors/outcomes.ts'
 import { atSecond, frozenWith, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
+import { agreeOn, CANCEL } from '../../support/ledger/endings.ts'
 import { upgradeTo } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
@@ -30,11 +32,13 @@ import {
   extend,
   keyOf,
   privateKeyOf,
-  recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { inAMeeting } from '../../support/office/meeting.ts'
+import { draftOnLedger } from '../../support/office/publication.ts'
 import { inTown } from '../../support/office/town.ts'
 
+const CHAIR = 'administrator 1'
 const WHY = ['--reason', 'A mishap']
 const QUESTION = { question: 'Build it?', answers: ['Yes', 'No'], min: 1, max: 1 }
 const FILE = { name: 'The pool', opensAt: '+1d', closesAt: '+3d', questions: [QUESTION] }
@@ -53,7 +57,7 @@ describe('protocol version 5', () => {
         const draft = write('draft.json', JSON.stringify(FILE))
         await exits(administer('draft', draft), 1, failure('wrong-version', 'version 5'))
 
-        upgradeTo(chain, 6)
+        for (const version of [6, 7]) upgradeTo(chain, version)
         extend(chain, [])
         const height = chain.state.head.height
         const keys = aRoll(3).map(({ credential }) => credential)
@@ -102,7 +106,7 @@ describe('protocol version 5', () => {
       { protocolVersion: 5, registrars: 3 },
     ))
 
-  it('has ballot papers whose lists the desk leaves readable for release 0.9', () =>
+  it('has ballot papers whose plain lists the desk encrypts', () =>
     atADesk(
       async ({ browser, chain, folder }) => {
         const series = { kind: 'papers', name: 'Day', nonce: COPY, papers: ['Mayor', 'Council'] } as const
@@ -116,8 +120,9 @@ describe('protocol version 5', () => {
           mkdirSync(join(folder, 'elections', uuid), { recursive: true })
           writeFileSync(join(folder, 'elections', uuid, file), 'Name\nQuentin\n')
         }
+        assert.equal(filesWithText(folder, 'Quentin').length, 2)
         await browser.post('unlock', { passphrase: PASSPHRASE })
-        assert.deepEqual(filesWithText(folder, 'Quentin'), ['voters-1.csv'])
+        assert.deepEqual(filesWithText(folder, 'Quentin'), [])
       },
       { protocolVersion: 5, registrars: 3 },
     ))
@@ -125,35 +130,73 @@ describe('protocol version 5', () => {
 
 // `test/release/` finishes elections of this version with the commands.
 describe('protocol version 6', () => {
-  it("takes the default terms of the desk and the library, and the desk's roll", () =>
+  const aSixth = (): TestChain =>
+    aChain(aGenesis({ protocolVersion: 6, noticeBlocks: 2, trustees: [aTrustee('trustee 1')] }))
+  const UPGRADE = say.draft['needs-version']({ version: '6' })
+
+  it('takes no new election, copy or meeting from the commands until its upgrade', () =>
+    inTown(async ({ chain, run, administer, write, path }) => {
+      const uuid = anOpenOne(chain)
+      agreeOn(chain, uuid, CANCEL)
+      const height = chain.state.head.height
+      const refused = failure('wrong-version', UPGRADE, 'governance propose upgrade')
+      const draft = write('draft.json', JSON.stringify(FILE))
+      const copy = write('copy.json', JSON.stringify({ ...FILE, name: 'Again', corrects: uuid }))
+      for (const file of [draft, copy]) await exits(administer('draft', file), 1, refused)
+      const meeting = write('meeting.yaml', 'name: Club\nopensAt: +2h\nclosesAt: +5h\n')
+      await saveOfficeKey(path('chair.key'), privateKeyOf(CHAIR), { office: 'administrator', name: CHAIR })
+      await exits(run('meeting', 'draft', meeting, '--key', path('chair.key')), 1, refused)
+      assert.equal(chain.state.head.height, height)
+
+      upgradeTo(chain, 7)
+      extend(chain, [])
+      for (const file of [draft, copy]) await exits(administer('draft', file), 0)
+    }, aSixth()))
+
+  it('recognises a file that was published before', () =>
+    inTown(async ({ chain, administer, write }) => {
+      const [opensAt, closesAt] = [1, 2].map((days) => isoTime(Date.now() + days * 86_400_000))
+      const file = { ...FILE, opensAt, closesAt }
+      const election = await draftOnLedger(chain, file)
+      await exits(
+        administer('draft', write('draft.json', JSON.stringify(file)), '--json'),
+        0,
+        withFields({ election }),
+      )
+    }, aSixth()))
+
+  it('takes the motions of a published meeting', () =>
+    inAMeeting(aSixth(), async ({ word, act, vote }) => {
+      await exits(word('Raise the dues?'), 0)
+      await exits(act(1, 'sign', 1), 0)
+      for (const registrar of [2, 1] as const) await exits(act(registrar, 'open', 1), 0)
+      assert.ok(vote(1, 0))
+    }))
+
+  it('takes no new election or meeting from the desk or the library', () =>
     atADesk(
       async (scene) => {
         const { browser, chain, folder, peer } = scene
-        const { election, press, publish } = await anEditor(scene, 'yes-no')
-        await bringList(
-          browser,
-          election,
-          `Name\n${Array.from({ length: 30 }, (_, i) => `Ada ${i}\n`).join('')}`,
-        )
+        const { election, press } = await anEditor(scene, 'yes-no')
+        await bringList(browser, election, 'Name\nAda\nBen\nCy\n')
         await press('save', { paper: 'yes', paperPlace: 'Town hall' })
-        await publish()
-        await browser.send('codes', { election, passphrase: PASSPHRASE })
-        assert.ok(recordOf(chain, election).rolls.length > 0)
+        assertShows((await browser.open(`publish?election=${election}`)).text, UPGRADE)
 
         const meeting = allFields((await browser.open('new-meeting')).text)
-        await browser.send('new-meeting', { ...meeting, ...WRITTEN, passphrase: PASSPHRASE })
+        assertShows((await browser.post('new-meeting', { ...meeting, ...WRITTEN })).text, UPGRADE)
 
-        const [keyFile, name] = [join(folder, '../chair.key'), 'administrator 1']
-        await saveOfficeKey(keyFile, privateKeyOf(name), { office: 'administrator', name })
+        const keyFile = join(folder, '../chair.key')
+        await saveOfficeKey(keyFile, privateKeyOf(CHAIR), { office: 'administrator', name: CHAIR })
         const genesisFile = join(folder, 'genesis.json')
         const chair = await Administrator.open({ genesisFile, keyFile, peers: [peer], onWarning: () => {} })
         try {
-          const plan = await chair.planDraft({ ...FILE, electorates: ['North', 'South'] })
-          await plan.sign({ accept: plan.problems.map(({ code }) => code) })
+          const refused = { code: 'wrong-version', message: /upgrade the network/ }
+          await assert.rejects(chair.planDraft({ ...FILE, electorates: ['North', 'South'] }), refused)
+          await assert.rejects(chair.planMeeting({ name: 'Club', opensAt: '+2h', closesAt: '+5h' }), refused)
         } finally {
           await chair.close()
         }
-        assert.equal(elections(chain.state).length, 4)
+        assert.equal(elections(chain.state).length, 0)
       },
       { protocolVersion: 6 },
     ))

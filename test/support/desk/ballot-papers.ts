@@ -23,7 +23,7 @@ import {
   recordOf,
   seededRandom,
 } from '../ledger/ledger-builders.ts'
-import { BARE_TERMS } from '../office/publication.ts'
+import { BARE_TERMS, draftOnLedger, takesDrafts } from '../office/publication.ts'
 import { type CommandRun, runCommand } from '../processes/command-line.ts'
 import { atADesk, type DeskScene, type DeskSceneOptions } from './desk.ts'
 
@@ -70,15 +70,15 @@ export function withPapers(
     extend(scene.chain, [], Date.now())
     // Clients believe a block that is a little ahead of their clock.
     const times = { opensAt: isoTime(Date.now() + 200_000), closesAt: isoTime(Date.now() + 300_000) }
-    const draft = await save(
-      'draft.json',
-      JSON.stringify({ ...BARE_TERMS, name: 'Town day', papers, ...times, ...file }),
-    )
-    const drafting = (): Promise<CommandRun> => as('administrator 1', 'election', 'draft', draft, '--json')
-    // A test can interrupt the first run.
-    const first = await drafting()
-    const drafted = first.exitCode === 0 ? first : await drafting()
-    const { election: id } = JSON.parse(succeeded(drafted)) as { election: string }
+    const fields = { ...BARE_TERMS, name: 'Town day', papers, ...times, ...file }
+    const draft = await save('draft.json', JSON.stringify(fields))
+    const draftByCommand = async (): Promise<string> => {
+      const drafting = (): Promise<CommandRun> => as('administrator 1', 'election', 'draft', draft, '--json')
+      // A test can interrupt the first run.
+      const first = await drafting()
+      return JSON.parse(succeeded(first.exitCode === 0 ? first : await drafting())).election
+    }
+    const id = await (takesDrafts(scene.chain) ? draftByCommand() : draftOnLedger(scene.chain, fields))
     await use({
       ...scene,
       id,

@@ -16,7 +16,7 @@ import {
   recordOf,
   seededRandom,
 } from '../ledger/ledger-builders.ts'
-import { BARE_TERMS } from '../office/publication.ts'
+import { BARE_TERMS, draftOnLedger, takesDrafts } from '../office/publication.ts'
 import { type CommandRun, runCommand } from '../processes/command-line.ts'
 import { openPapers, type PapersScene, succeeded, withPapers } from './ballot-papers.ts'
 import type { DeskSceneOptions } from './desk.ts'
@@ -53,10 +53,9 @@ export function withSpares(
       const path = (name: string): string => join(dirname(scene.folder), name)
       const draft = async (inMs: number, more: object): Promise<string> => {
         const times = { opensAt: isoTime(Date.now() + inMs), closesAt: isoTime(Date.now() + inMs + 600_000) }
-        const saved = await save(
-          'one.json',
-          JSON.stringify({ ...BARE_TERMS, name: 'Club', questions, spares: 4, ...times, ...more }),
-        )
+        const fields = { ...BARE_TERMS, name: 'Club', questions, spares: 4, ...times, ...more }
+        if (!takesDrafts(chain)) return draftOnLedger(chain, fields)
+        const saved = await save('one.json', JSON.stringify(fields))
         return JSON.parse(succeeded(await as('administrator 1', 'election', 'draft', saved, '--json')))
           .election
       }

@@ -3,6 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { stringify } from 'yaml'
 import { readCredentials } from '../../../apps/office/register/codes/credentials-file.ts'
 import { readRoll } from '../../../apps/office/register/codes/roll.ts'
 import { equalBytes } from '../../../core/base/bytes.ts'
@@ -30,6 +31,7 @@ import {
   type TestChain,
 } from '../ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../processes/command-line.ts'
+import { draftOnLedger, takesDrafts } from './publication.ts'
 
 /** The members 0 to 3 have these weights, and the last code is a spare. */
 const WEIGHTS = [1, 1, 1, 2, 1]
@@ -61,13 +63,20 @@ export function inAMeeting(chain: TestChain, use: (meeting: TestMeeting) => Prom
     const { run, write, path, key } = commands
     const keys = [await key('administrator 1'), await key('registrar 1'), await key('registrar 2')] as const
     saveCouncilFiles(aCouncil(0), path(''))
-    const file = write(
-      'meeting.yaml',
-      'name: Club\nopensAt: +2h\nclosesAt: +5h\nmotions: 3\nspares: 1\nmaker: false\norganiser: {name: Club, logo: logo.png}\n',
-    )
-    const drafted = await run('meeting', 'draft', file, '--key', keys[0], '--json')
-    assert.equal(drafted.exitCode, 0, drafted.stderr)
-    const { meeting: id, roster } = JSON.parse(drafted.stdout) as { meeting: string; roster: string }
+    const fields = { name: 'Club', opensAt: '+2h', closesAt: '+5h', motions: 3, spares: 1, maker: false }
+    const draftByCommand = async (): Promise<string> => {
+      const file = write(
+        'meeting.yaml',
+        stringify({ ...fields, organiser: { name: 'Club', logo: 'logo.png' } }),
+      )
+      const drafted = await run('meeting', 'draft', file, '--key', keys[0], '--json')
+      assert.equal(drafted.exitCode, 0, drafted.stderr)
+      const { meeting, roster } = JSON.parse(drafted.stdout) as { meeting: string; roster: string }
+      assert.equal(memberUuid(meeting, 0), roster)
+      return meeting
+    }
+    const id = await (takesDrafts(chain) ? draftByCommand() : draftOnLedger(chain, fields))
+    const roster = memberUuid(id, 0)
     const codes = await signedCodes(chain, roster, commands)
     const prepared = await run('meeting', 'prepare', id, path('letters'), '--json')
     assert.equal(prepared.exitCode, 0, prepared.stderr)

@@ -56,7 +56,14 @@ export class TownTrustee {
   /** Returns the trustees of a draft file that names this institution. */
   async fetchParties(client: Client): Promise<ElectionDraft['mandatoryTrustees']> {
     const { next, renewTrustee } = await client.genesis()
-    return unwrap(readTrustees({ mandatoryTrustees: [TRUSTEE] }, next, renewTrustee)).mandatoryTrustees
+    const { mandatoryTrustees } = unwrap(readTrustees({ mandatoryTrustees: [TRUSTEE] }, next, renewTrustee))
+    // The ledger of version 6 keeps an institution's name for the key that holds its office.
+    return mandatoryTrustees.map((party) =>
+      this.#setting.version === 6 &&
+      !next.trustees.some(({ publicKey }) => equalBytes(publicKey, party.publicKey))
+        ? { ...party, name: `${party.name} (new key)` }
+        : party,
+    )
   }
 
   #keyIn({ mandatoryTrustees: [party] }: ElectionDraft): string {

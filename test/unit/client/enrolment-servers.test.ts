@@ -129,7 +129,7 @@ describe('enrolment servers', () => {
     const address = logInAddress('https://desk.example/a', 'ff', 'https://vote.example/?x=1#y')
     assert.equal(
       address,
-      'https://desk.example/a/log-in?nonce=ff&return=https%3A%2F%2Fvote.example%2F%3Fx%3D1%23y&by=reference',
+      'https://desk.example/a/log-in?nonce=ff&return=https%3A%2F%2Fvote.example%2F%3Fx%3D1%23y',
     )
     for (const wrong of ['http://desk.example/', 'desk.example', 'javascript:alert(1)', ''])
       assert.throws(() => logInAddress(wrong, 'ff', 'https://vote.example/'), PsephosError)

@@ -332,12 +332,9 @@ describe('the events of a network', () => {
     ])
       await assert.rejects(recorded.listen(options), RangeError)
 
-    const old: PeerLies = { records: () => assert.fail('release 0.9 has no such protocol') }
-    await assert.rejects(streamEvents(await recorded.connect(old), {}).next(), {
-      code: 'no-peer',
-      message: /0\.10/,
-    })
-    assert.deepEqual(await (await recorded.listen({}, [old, {}]))(), [])
+    const refusing: PeerLies = { records: () => assert.fail('the peer refuses') }
+    await assert.rejects(streamEvents(await recorded.connect(refusing), {}).next(), { code: 'no-peer' })
+    assert.deepEqual(await (await recorded.listen({}, [refusing, {}]))(), [])
   })
 })
 

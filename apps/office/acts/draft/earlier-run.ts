@@ -39,8 +39,8 @@ export async function planDraftOnce(
   const nameOf = ({ publicKey }: Party): string =>
     genesis.institutionOf(publicKey)?.holder.name ?? toHex(publicKey)
   const usual = await planWith({})
-  // At the time 0, no opening is in the past.
-  const timeless = usual.ok ? usual : await planWith({ now: 0 })
+  // At the time 0, no opening is in the past. An older network can have this draft already.
+  const timeless = usual.ok ? usual : await planWith({ now: 0, version: undefined })
 
   const name = timeless.ok && timeless.value.content.drafts[0]!.name
   const stated = typeof json.uuid === 'string' && isUuid(json.uuid) ? json.uuid : undefined

@@ -38,11 +38,10 @@ import {
   defaultTermsOf,
   hasCodes,
   hasUnequalWeights,
-  hasWeightedRelease,
   keptTermsOf,
-  withLongestWait,
+  withFormerPollWait,
+  withPublishedWait,
   withTerms,
-  withWeightedRelease,
 } from '../../importing/drafts/default-terms.ts'
 import { type DraftFileContext, readDraft, timeZoneOf } from '../../importing/drafts/draft-file.ts'
 import { checkEligible, checkQuorum, eligibleOn, writtenEligible } from '../../importing/drafts/eligible.ts'
@@ -73,7 +72,7 @@ import { DESCRIBED } from '../../importing/drafts/translations.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
 import { namesOf } from '../../network/party-names.ts'
-import { requireCurrent } from '../../network/require-version.ts'
+import { findDraftingFault, requireCurrent } from '../../network/require-version.ts'
 import { weightsOf, weightWarning } from '../../register/codes/weight-report.ts'
 import { type Allotment, allot } from '../../register/rolls/series/allot.ts'
 import { type ActPlan, toProblems } from '../plan.ts'
@@ -132,8 +131,8 @@ export interface PlanContext extends DraftFileContext, SeriesOrigin {
   readonly offices: Parameters<typeof custodyOf>[1]
   /** The weights on the list of voters, if there is one. */
   readonly listed?: readonly bigint[] | undefined
-  /** Whether the network's protocol version is below 7, so that its ledger seals no small subtotals. */
-  readonly lacksSecrecy?: boolean | undefined
+  /** The network's protocol version, if it is known. */
+  readonly version?: number | undefined
   /** Whether there is a list of voters, and its weights differ. */
   readonly hasUnequalWeights?: boolean | undefined
   /** The list of voters, if the plan is to warn of its weights and of its values for ballot papers. */
@@ -177,7 +176,7 @@ export async function planPublication(
     ...context,
     written: file,
     vacantSeats: original ? registrarsOf(original).filter((key) => !includesBytes(seated, key)) : [],
-    separatesPictures: !context.lacksSecrecy && !hasFixedPieces,
+    separatesPictures: !hasFixedPieces,
   }
   let read = await readElections(complete, reading)
   const kept =
@@ -192,19 +191,23 @@ export async function planPublication(
   const published = read.ok && !elections && (await context.findRecord(read.value.drafts[0]!.uuid))
   if (published)
     elections = await readEarlierRun(withDefaults(file, context, original, published), read, reading)
-  // A poll's id covers its maker and its release, whose defaults change with the network's registrars and version.
-  for (const maker of isPollFile(file) ? [false, true] : [])
-    for (const lacksSecrecy of [false, true]) {
-      const earlier = withDefaults({ maker, ...(file as object) }, { ...context, lacksSecrecy })
-      elections ??= await readEarlierRun(earlier, read, { ...reading, separatesPictures: !lacksSecrecy })
-    }
+  // A poll's id covers its maker and its release, whose defaults depend on the registrars and version of its time.
+  for (const maker of isPollFile(file) ? [false, true] : []) {
+    const earlier = withDefaults({ maker, ...(file as object) }, context) as Record<string, unknown>
+    elections ??= await readEarlierRun(earlier, read, reading)
+    elections ??= await readEarlierRun(withFormerPollWait(earlier), read, {
+      ...reading,
+      separatesPictures: false,
+    })
+  }
   // Before protocol version 7, an earlier run has cut the booklet at fixed sizes.
   if (context.files?.size)
     elections ??= await readEarlierRun(withDefaults(file, context, original, published || undefined), read, {
       ...reading,
       separatesPictures: false,
     })
-  elections ??= read
+  // An older network takes only the rest of an earlier run.
+  elections ??= findDraftingFault(context.version) ?? read
   if (!elections.ok) return elections
 
   const plan = publicationOf({ ...elections.value, json }, context)
@@ -221,14 +224,14 @@ async function planCopy(
   original: ElectionRecord,
   context: PlanContext,
 ): Promise<Planned<PublicationPlan>> {
-  const { findRecord, offices, lacksSecrecy } = context
+  const { findRecord, offices } = context
   const draft = plan.content.drafts[0]!
   const copy = asElection(draft)
   const fault = correctionRejection(original, draft, context)
   // A copy that is published may have taken the place of its original.
   if (fault && !(await findRecord(draft.uuid))) return refusal('draft-invalid', fault.words, fault.remedy)
 
-  const lineage = lacksSecrecy ? [] : [original]
+  const lineage = [original]
   for (const record of lineage) {
     const { corrects } = companionOf(record)
     const earlier = corrects && (await findRecord(corrects))
@@ -243,7 +246,7 @@ async function planCopy(
     ])
     problems.push({ code: 'other-maker', field: ['maker'], message: say.maker.changed({ holder, maker }) })
   }
-  return ok({ ...plan, original, hasNoDeadline: !lacksSecrecy && awaitsPaperCheck(copy, lineage), problems })
+  return ok({ ...plan, original, hasNoDeadline: awaitsPaperCheck(copy, lineage), problems })
 }
 
 /**
@@ -292,17 +295,13 @@ export function withDefaults(
   original?: ElectionRecord,
   published?: ElectionRecord,
 ): unknown {
-  const { genesis, now, listed, listedScale, lacksSecrecy } = context
+  const { genesis, now, listed, listedScale } = context
   if (!isFields(json)) return json
   const termed = withTerms(json, original ? keptTermsOf(original) : defaultTermsOf(json, genesis), now)
 
   // The list of a poll can be that of one electorate, and the ledger derives a poll's id from its terms.
-  if (isPollFile(termed)) return lacksSecrecy ? withWeightedRelease(termed) : termed
-
-  const model = published ?? original
-  const isWeighted = model ? hasWeightedRelease(model) : lacksSecrecy && context.hasUnequalWeights
-  const waiting = lacksSecrecy && (original?.paper ?? original?.tickets) ? withLongestWait(termed) : termed
-  const file = isWeighted ? withWeightedRelease(waiting) : waiting
+  if (isPollFile(termed)) return termed
+  const file = published ? withPublishedWait(termed, published) : termed
 
   // The roll will have only the people who enrol.
   const { questions } = file

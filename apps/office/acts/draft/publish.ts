@@ -34,7 +34,7 @@ import { isFields } from '../../importing/drafts/rules.ts'
 import { saveTranslations } from '../../importing/drafts/translations.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
 import { fetchModel } from '../../network/queries/members.ts'
-import { lacksSecrecy } from '../../network/require-version.ts'
+import { versionIn } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { weightsOf } from '../../register/codes/weight-report.ts'
 import type { ApprovedPlan } from '../plan.ts'
@@ -55,7 +55,7 @@ export async function fetchPlanContext(
     renewTrustee: genesis.renewTrustee,
     liveElections: elections,
     drafted: total,
-    lacksSecrecy: lacksSecrecy(await client.governance()),
+    version: versionIn(await client.governance()),
     list,
     listed: list && weightsOf(list.voters),
     listedScale: list?.weightScale,

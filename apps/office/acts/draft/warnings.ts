@@ -1,12 +1,11 @@
 /**
  * Finds what a draft may have, but is often a mistake. These warnings need no acceptance, because most depend
- * on the clock or on other elections. Also checks budgets against the network and the list of voters.
+ * on the clock or on other elections. Also checks budgets against the list of voters.
  */
 import { joinSentences } from '../../../../client/format/format.ts'
 import { isVacancy } from '../../../../client/governance/vacancy.ts'
 import { compact, countWhere, indexesWhere, itemsAt } from '../../../../core/base/lists.ts'
 import { hasPublicBallots, shownAnswers } from '../../../../core/election/rules/budget-question.ts'
-import { CITY_FIELDS } from '../../../../core/election/rules/parse-budget.ts'
 import type { QuestionRule } from '../../../../core/election/rules/types.ts'
 import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
 import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
@@ -127,21 +126,16 @@ export function minimumWarnings(draft: AccompaniedDraft, voters: number = Infini
 }
 
 interface Around {
-  readonly lacksSecrecy?: boolean | undefined
   readonly hasUnequalWeights?: boolean | undefined
   readonly list?: VoterList | undefined
 }
 
-/** Refuses what the ledger would refuse only after a signature: a newer field, or weights with public ballots. */
+/** Refuses weights with public ballots, which the ledger would refuse only after a signature. */
 export function findBudgetFault(
   drafts: readonly AccompaniedDraft[],
-  { lacksSecrecy, hasUnequalWeights, list }: Around,
-): ReturnType<typeof refusal<'wrong-version' | 'draft-invalid'>> | undefined {
+  { hasUnequalWeights, list }: Around,
+): ReturnType<typeof refusal<'draft-invalid'>> | undefined {
   const rules = drafts.flatMap((draft) => rulesIn(draft)?.questions ?? [])
-  // Both the sealing of subtotals and these fields came with protocol version 7.
-  const field = lacksSecrecy && CITY_FIELDS.find((name) => rules.some((rule) => name in rule))
-  if (field) return refusal('wrong-version', say.draft['needs-version']({ field }))
-
   const isWeighted = hasUnequalWeights || list?.voters.some(({ weight }) => weight !== 1n)
   return isWeighted && rules.some(hasPublicBallots)
     ? refusal('draft-invalid', say.draft['public-weights'])

@@ -32,6 +32,7 @@ import { isYes } from '../../importing/drafts/provisions.ts'
 import { readRuled } from '../../importing/drafts/rules.ts'
 import { MEETING_FIELDS } from '../../importing/drafts/schema.ts'
 import { attachCompanion } from '../../importing/drafts/translations.ts'
+import { findDraftingFault } from '../../network/require-version.ts'
 import { type PlanContext, type PublicationPlan, publicationOf, withDefaults } from '../draft/plan.ts'
 import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, MOTION_RELEASE_MS, USUAL_MOTIONS } from './limits.ts'
 
@@ -44,6 +45,8 @@ const FILE = z.strictObject({
 
 /** Plans the roster for the JSON value of a meeting's file. `newUuid` gives the series' nonce. */
 export function planMeeting(json: unknown, around: PlanContext): PublicationPlan {
+  const fault = findDraftingFault(around.version)
+  if (fault) throw toError(fault.error)
   const parsed = FILE.safeParse(json)
   if (!parsed.success)
     throw toError({ code: 'draft-invalid', detail: describeIssue(parsed.error) }).withRemedy('meeting-fields')

@@ -11,7 +11,8 @@ import { isoTime } from '../../../../core/base/iso-time.ts'
 import { collect } from '../../../../core/base/lists.ts'
 import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
-import { MAX_SPARES, MAX_WAIT_MS } from '../../../../core/election/rules/limits.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
 import type { ElectionRecord, Genesis } from '../../../../core/ledger/types.ts'
 import { readTime } from '../tables/times.ts'
@@ -48,37 +49,25 @@ export const DEFAULT_TERMS: Omit<DefaultTerms, 'paper' | 'maker'> = {
   spares: MAX_SPARES,
 }
 
-/** How long a count that can be a disclosure waits for its release. A week outlasts a long weekend. */
-const WEIGHTED_RELEASE_MS = 7 * 86_400_000
+/** How long a poll of protocol version 6 waits for its release, unless its file says otherwise. */
+const FORMER_POLL_WAIT = '7d'
 
 /** Whether the voters on a list have different weights. */
 export function hasUnequalWeights(voters: readonly { readonly weight: bigint }[]): boolean {
   return voters.some(({ weight }) => weight !== voters[0]?.weight)
 }
 
-/**
- * Lets the count of a poll or of unequal weights wait. Before protocol version 7, registrars can accept a
- * disclosure only in their release. `file` has its other defaults already.
- */
-export function withWeightedRelease(file: Fields): Fields {
+/** Adds the wait that a poll got under protocol version 6, to find its id. `file` has its other defaults already. */
+export function withFormerPollWait(file: Fields): Fields {
   if (wholeIn(file.leastBallots) === 1 || isNo(file.release) || isYes(file.reconcile)) return file
-  const { release = true, releaseWithin = writtenDuration(WEIGHTED_RELEASE_MS) } = file
-  return { ...file, release, releaseWithin }
+  return { release: true, releaseWithin: FORMER_POLL_WAIT, ...file }
 }
 
-/**
- * Gives a copy with earlier paper voters the longest wait. Before protocol version 7, a deadline begins its count
- * without the check of a release. `file` has its other defaults already.
- */
-export function withLongestWait(file: Fields): Fields {
-  if (!isYes(file.release) || isYes(file.reconcile) || isNo(file.paper ?? true)) return file
-  return { ...file, releaseWithin: file.releaseWithin ?? writtenDuration(MAX_WAIT_MS) }
-}
-
-/** Whether an election has the terms that {@link withWeightedRelease} adds. */
-export function hasWeightedRelease(record: ElectionRecord): boolean {
-  const { release, releaseMs } = provisionsOf(record)
-  return release === true && releaseMs === WEIGHTED_RELEASE_MS
+/** Adds the wait of the election that the file has become, if that is from before protocol version 7. */
+export function withPublishedWait(file: Fields, published: ElectionRecord): Fields {
+  const { releaseMs } = provisionsOf(published)
+  if (releaseMs === undefined || applies('secrecy', published)) return file
+  return { release: true, releaseWithin: writtenDuration(releaseMs), ...file }
 }
 
 /** Returns the defaults of a new election. */

@@ -59,7 +59,7 @@ export interface DraftFileContext {
   readonly newUuid: () => string
   /** The scale of the list of voters, which is the default of `weightScale`. */
   readonly listedScale?: bigint | undefined
-  /** Whether the booklet is cut between its pictures, which needs protocol version 7. */
+  /** Whether the booklet is cut between its pictures. Elections from before protocol version 7 have fixed pieces. */
   readonly separatesPictures?: boolean | undefined
   /** The appearance whose statements, pictures and documents stand in for those of the file. */
   readonly keptAppearance?: Appearance | undefined

@@ -166,7 +166,7 @@ export const EQUAL_SHARES = z.strictObject({
   comparison: optional(FLAG, 'Funding by votes applies instead if more voters prefer its result.'),
 })
 
-/** The fields of a budget that need protocol version 7. */
+/** The fields of a budget beyond plain ticks. */
 export const CITY_BUDGET = z.strictObject({
   ballot: optional(
     z.enum(BALLOT_KINDS),
@@ -391,7 +391,7 @@ export const PROVISIONS = {
   ),
   release: flag(
     'The count waits until the registrars release it. Default: as `paper`, but true in the copy of a ballot ' +
-      'paper or of an election with a revoked code. With protocol version 6, also for a poll or unequal weights.',
+      'paper or of an election with a revoked code.',
   ),
   reconcile: flag(
     'The release needs agreed paper totals, and no deadline begins the count. Default: `true` with `paper`, ' +
@@ -399,7 +399,7 @@ export const PROVISIONS = {
   ),
   releaseWithin: checked(
     z.string(),
-    'How long the count waits at most while the network runs: up to `90d`. Default: `1d`. With protocol version 6, `7d` for a poll or unequal weights.',
+    'How long the count waits at most while the network runs: up to `90d`. Default: `1d`.',
   ),
   countWithin: checked(
     z.string(),
@@ -408,7 +408,7 @@ export const PROVISIONS = {
   keepDays: checked(
     POSITIVE,
     'For how many days after the end the records must be kept. Registrars cannot dispose of them earlier, and ' +
-      'nothing is deleted by itself. It needs protocol version 7.',
+      'nothing is deleted by itself.',
   ),
   leastBallots: checked(
     POSITIVE,

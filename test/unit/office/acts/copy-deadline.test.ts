@@ -6,20 +6,23 @@ import { planPublication } from '../../../../apps/office/acts/draft/plan.ts'
 import { plannedRecords, viewDrafts } from '../../../../apps/office/acts/draft/view.ts'
 import { englishLines } from '../../../../apps/office/acts/view-lines.ts'
 import { unwrap } from '../../../../core/base/result.ts'
-import { MAX_WAIT_MS } from '../../../../core/election/rules/limits.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { electionRecord } from '../../../../core/ledger/state/state.ts'
 import { draftBy } from '../../../support/ledger/companions.ts'
 import { agreeOn, CANCEL } from '../../../support/ledger/endings.ts'
+import { upgradeTo } from '../../../support/ledger/governance-builders.ts'
 import * as b from '../../../support/ledger/ledger-builders.ts'
 import { aPlanContext } from '../../../support/office/publication.ts'
 
 /** One registrar signs a strike, and the election is cancelled. Publishes a copy with these terms. */
 async function publishCopy(protocolVersion: number, terms: object = {}) {
-  const chain = b.aChain(b.aGenesis({ protocolVersion, trustees: [b.aTrustee('trustee 1')] }))
+  const chain = b.aChain(
+    b.aGenesis({ protocolVersion, noticeBlocks: 2, trustees: [b.aTrustee('trustee 1')] }),
+  )
   const corrects = b.anOpenElection(chain)
   b.extend(chain, [b.aStrike(chain, corrects, 'registrar 1', [0])])
   agreeOn(chain, corrects, CANCEL)
+  if (protocolVersion < 7) upgradeTo(chain, 7)
 
   const questions = [{ question: 'Build it?', answers: ['Yes', 'No'], min: 1, max: 1 }]
   const file = { corrects, uuid: 'Second1Bridge2', name: 'Again', questions, opensAt: '+1d', closesAt: '+2d' }
@@ -28,7 +31,6 @@ async function publishCopy(protocolVersion: number, terms: object = {}) {
       { ...file, ...terms },
       {
         ...aPlanContext(chain, chain.state.head.time),
-        lacksSecrecy: protocolVersion < 7,
         findRecord: async (uuid) => electionRecord(chain.state, uuid),
       },
     ),
@@ -51,9 +53,8 @@ describe('the copy of an election with a half-signed strike', () => {
     assert.equal(provisionsOf(record).release, true)
   })
 
-  it('gets the latest deadline that protocol version 6 allows', async () => {
-    const { record, preview } = await publishCopy(6)
-    assert.equal(provisionsOf(record).releaseMs, MAX_WAIT_MS)
-    assert.match(preview, /Release count within/)
+  it('has no deadline after an upgrade from protocol version 6', async () => {
+    const { record } = await publishCopy(6)
+    assert.equal(record.reconciliation?.hasNoDeadline, true)
   })
 })

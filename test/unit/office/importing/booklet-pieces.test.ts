@@ -1,6 +1,7 @@
-/** A draft gives each picture its own piece if the network allows it. */
+/** A draft gives each picture its own piece. */
 import { strict as assert } from 'node:assert'
-import { planPublication } from '../../../../apps/office/acts/draft/plan.ts'
+import { planPublication, withDefaults } from '../../../../apps/office/acts/draft/plan.ts'
+import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { unwrap } from '../../../../core/base/result.ts'
 import { cutBetweenPictures } from '../../../../core/election/files/booklet-pieces.ts'
@@ -22,16 +23,17 @@ const trustees = [1, 2, 3].map((i) => aTrustee(`trustee ${i}`))
 const aChainOfVersion = (protocolVersion: number): TestChain =>
   aChain(aGenesis({ protocolVersion, trustees }))
 
-async function plan(chain: TestChain, lacksSecrecy: boolean) {
-  const { fields, files } = aCouncil(3)
-  const now = Date.UTC(2025, 0, 1)
-  const [opensAt, closesAt] = [1, 2].map((days) => isoTime(now + days * 86_400_000))
-  const file = { ...fields, uuid: 'TheCounciVote27', name: 'Council', opensAt, closesAt }
+const { fields, files } = aCouncil(3)
+const now = Date.UTC(2025, 0, 1)
+const [opensAt, closesAt] = [1, 2].map((days) => isoTime(now + days * 86_400_000))
+const file = { ...fields, uuid: 'TheCounciVote27', name: 'Council', opensAt, closesAt }
+
+async function plan(chain: TestChain) {
   const findRecord = async (uuid: string) => electionRecord(chain.state, uuid)
   const planned = await planPublication(file, {
     ...aPlanContext(chain, now),
     files,
-    lacksSecrecy,
+    version: chain.genesis.protocolVersion,
     findRecord,
   })
   const draft = unwrap(planned).content.drafts[0]!
@@ -41,7 +43,7 @@ async function plan(chain: TestChain, lacksSecrecy: boolean) {
 describe('the pieces of a booklet', () => {
   it('are its statements and each picture, which only protocol version 7 takes', async () => {
     const [old, current] = [aChainOfVersion(6), aChainOfVersion(7)]
-    const { draft, sizes } = await plan(current, false)
+    const { draft, sizes } = await plan(current)
     assert.deepEqual(
       sizes?.slice(1),
       [0, 1, 2].map((i) => aPortrait(i).length),
@@ -52,12 +54,13 @@ describe('the pieces of a booklet', () => {
     assert.equal(checked.ok || checked.error.code, 'wrong-version')
   })
 
-  it('have a fixed size in version 6, and keep it if the same file is published again after the upgrade', async () => {
+  it('keep the fixed size of version 6 if the same file is published again', async () => {
     const chain = aChainOfVersion(6)
-    const { draft, sizes } = await plan(chain, true)
-    assert.equal(sizes, undefined)
+    const context = { ...aPlanContext(chain, now), files }
+    const draft = unwrap(readDraft(withDefaults(file, context), context))
+    assert.equal(companionOf({ ...draft, draft }).appearance!.booklet!.sizes, undefined)
     extend(chain, [draftBy(chain, draft)])
-    assert.equal((await plan(chain, false)).draft.companion, draft.companion)
+    assert.equal((await plan(chain)).draft.companion, draft.companion)
   })
 
   it('hold as few pictures as the room allows', () => {

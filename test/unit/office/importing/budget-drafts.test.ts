@@ -59,7 +59,7 @@ const KINDS = {
 
 function planFile(file: object, around: object = {}) {
   const json = unwrap(readStructured(utf8(JSON.stringify({ name: 'Budget', ...file, ...TIMES }))))
-  return planPublication(json, { ...aPlanContext(chain, NOW), lacksSecrecy: false, ...around })
+  return planPublication(json, { ...aPlanContext(chain, NOW), ...around })
 }
 
 async function draftOf(fields: object, more: object = {}): Promise<AccompaniedDraft> {
@@ -128,10 +128,6 @@ describe("the draft of a city's budget", () => {
         assert.ok(drafts.every(({ companion }) => companion!.includes('Bäume')))
       }
     })
-
-    it(`with ${kind} is refused on a network of version 6`, async () => {
-      assert.match(await refusalOf(fields, {}, { lacksSecrecy: true }), /^wrong-version: .*needs version 7/)
-    })
   }
 
   const many = (count: number) => ({
@@ -172,10 +168,9 @@ describe("the draft of a city's budget", () => {
   for (const [title, fields, expected, more, around] of REFUSALS)
     it(`refuses ${title}`, async () => assert.match(await refusalOf(fields, more, around), expected))
 
-  it('takes the most projects that fit, and an ordinary budget on version 6', async () => {
+  it('takes the most projects that fit', async () => {
     assert.equal(await refusalOf({ ...many(240), ...KINDS.shares }), 'accepted')
     assert.equal(await refusalOf({ ...many(64), ballot: 'points', max: 10 }), 'accepted')
-    assert.equal(await refusalOf({}, {}, { lacksSecrecy: true }), 'accepted')
   })
 
   it('shows a renamed project as a plain difference of a copy', async () => {

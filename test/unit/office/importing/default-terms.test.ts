@@ -80,38 +80,29 @@ describe('the default terms of a draft', () => {
     }
   })
 
-  it('let a poll or unequal weights wait a week for the release before protocol version 7', async () => {
-    const chain = aTown()
-    const weighted = { ...contextOf(chain), hasUnequalWeights: true, lacksSecrecy: true }
-    const week = 7 * 86_400_000
+  it('include no wait for a poll or unequal weights', async () => {
+    const weighted = { ...contextOf(aTown()), hasUnequalWeights: true }
+    for (const file of [FILE, { ...FILE, electorates: ['North', 'South'] }])
+      assert.equal(provisionsIn(await draftsOf(file, weighted)).release, undefined)
+  })
+
+  it('keep the wait of protocol version 6 if a run of that time is finished or repeated', async () => {
     const papers = [CHOICE, RANKING].map((asked) => ({ name: asked.question, questions: [asked] }))
-    const files = [
-      [FILE, true, week],
-      [{ ...FILE, exchange: true }, true, week],
-      [{ name: 'Town day', papers, ...TIMES }, true, week],
-      [{ ...FILE, releaseWithin: '2d' }, true, 2 * 86_400_000],
-      [{ ...FILE, paper: true }, true, undefined],
-      [{ ...FILE, release: false }, undefined, undefined],
-      [{ ...FILE, leastBallots: 1 }, undefined, undefined],
-      [{ ...FILE, electorates: ['North', 'South'] }, true, week],
-      [{ ...FILE, countEveryBallot: true }, undefined, undefined],
-    ] as const
-    for (const [file, ...expected] of files) {
-      const [drafts, unlisted] = [await draftsOf(file, weighted), await draftsOf(file, contextOf(chain))]
-      const { release, releaseMs } = provisionsIn(drafts)
-      assert.deepEqual([release, releaseMs], expected, JSON.stringify(file))
-      if (file === files[1][0] || 'papers' in file) assert.equal(drafts[0]!.uuid, unlisted[0]!.uuid)
+    for (const file of [
+      FILE,
+      { ...FILE, electorates: ['North', 'South'] },
+      { name: 'Day', papers, ...TIMES },
+    ]) {
+      const chain = aChain(aGenesis({ protocolVersion: 6, trustees: [aTrustee('validator 1')] }))
+      const refused = await planPublication(file, { ...contextOf(chain), version: 6 })
+      assert.equal(refused.ok || refused.error.code, 'wrong-version')
+
+      const provisions = { release: true, releaseMs: 7 * 86_400_000 } as const
+      const drafts = await draftsOf(file, { ...contextOf(chain), provisions })
+      assert.equal(provisionsIn(drafts).releaseMs, provisions.releaseMs)
+      const context = contextOf(chain, publish(chain, drafts.slice(0, 1)))
+      for (const version of [6, 7]) assert.deepEqual(await draftsOf(file, { ...context, version }), drafts)
     }
-
-    assert.equal(provisionsIn(await draftsOf(FILE, { ...weighted, lacksSecrecy: false })).release, undefined)
-    // A poll's id covers its release, but its file stays the same poll after an upgrade.
-    const poll = await draftsOf(files[7][0], weighted)
-    assert.deepEqual(await draftsOf(files[7][0], contextOf(chain, publish(chain, poll))), poll)
-
-    const [file] = files[2]
-    const drafts = await draftsOf(file, weighted)
-    assert.equal(provisionsIn(await draftsOf(file)).release, undefined)
-    assert.deepEqual(await draftsOf(file, contextOf(chain, publish(chain, drafts.slice(0, 1)))), drafts)
   })
 
   it('give way to countEveryBallot, which accepts rare weights and allows no minimum', async () => {

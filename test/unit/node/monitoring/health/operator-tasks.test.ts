@@ -137,9 +137,9 @@ describe("the operator's tasks", () => {
       ['recovery now', situation('restored', 4)],
       ['recovery now', { awaitsConsent: true }],
       ['', situation('behind-journal', 4)],
-      ['', decided(6, true, 0)],
-      ['release soon', decided(6, false, URGENT_UPGRADE_MS)],
-      ['release now', decided(6, false, URGENT_UPGRADE_MS - 1)],
+      ['', decided(7, true, 0)],
+      ['release soon', decided(7, false, URGENT_UPGRADE_MS)],
+      ['release now', decided(7, false, URGENT_UPGRADE_MS - 1)],
       ['motion soon', motion(true)],
       ['', motion(false)],
       ['protocol soon', decided(3, true)],
@@ -176,7 +176,7 @@ describe("the operator's tasks", () => {
     for (let version = 1; version <= NEWEST_VERSION; version++) {
       const protocol = { version, knownTo: NEWEST_VERSION }
       assert.equal(tasks({ protocol }).length > 0, version < NEWEST_VERSION)
-      assert.equal(tasks({ protocol, role: 'observer' }).length > 0, version < 6)
+      assert.equal(tasks({ protocol, role: 'observer' }).length > 0, version < 7)
     }
     const lacking = { ...NODE.validators[1]!, name: 'University', knownTo: 3 }
     assert.match(tasks({ ...AT_RISK, validators: [lacking] })[0]!.text, /First ask University to install/)
@@ -219,7 +219,7 @@ describe("the operator's tasks", () => {
       ['propose upgrade --protocol 6', amendments],
       ['list', { ...amendments, role: 'observer' }],
       ['list', { ...amendments, ...motion(false, 'upgrade') }],
-      ['list', { ...amendments, ...decided(6, true) }],
+      ['list', { ...amendments, ...decided(7, true) }],
       ['propose join CARD --in-place-of "Town clerk"', places],
       ['list', { ...places, role: 'observer' }],
     ]

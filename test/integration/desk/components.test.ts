@@ -12,6 +12,22 @@ describe('the components of the desk', () => {
     assert.deepEqual(await htmlErrors(await examplesPage('en', 'An example')), [])
   })
 
+  it('are found invalid for a fault in the last of many rows', async () => {
+    const row = (i: number): string => `<li><label for="a${i}">A</label><input id="a${i}" type="text"></li>`
+    const rulesWith = async (last: string): Promise<readonly (string | undefined)[]> => {
+      const rows = `<ul>${[1, 2, 3, 4].map(row).join('')}${last}</ul>`
+      const faults = await htmlErrors(
+        (await examplesPage('en', 'An example')).replace('</main>', `${rows}</main>`),
+      )
+      return faults.map((fault) => / ([\w-]+):/.exec(fault)?.[1])
+    }
+    assert.deepEqual(await rulesWith(row(5)), [])
+    assert.ok((await rulesWith(row(4))).includes('no-dup-id'))
+    assert.ok((await rulesWith(row(5).replace('a5', 'a6'))).includes('no-missing-references'))
+    assert.ok((await rulesWith(row(5).replace('</label>', ''))).includes('close-order'))
+    assert.ok((await rulesWith(row(5).replace('>A<', '><'))).includes('input-missing-label'))
+  })
+
   it('escape every text', async () => {
     assertLacks(await examplesPage('en', '"><hostile>'), '<hostile', '""')
   })

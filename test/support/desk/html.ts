@@ -41,22 +41,66 @@ mkdirSync(VALID, { recursive: true })
 
 /** Returns all faults of a document, one line each: syntax, structure and accessibility. */
 export async function htmlErrors(page: string): Promise<readonly string[]> {
-  const short = withShortLists(page)
+  const short = withoutRepeats(page)
   const mark = join(VALID, hash('sha256', withNumberedIds(withoutWords(short))))
   if (existsSync(mark)) return []
-  const { results } = await validator.validateString(short)
-  const faults = results.flatMap(({ messages }) =>
-    messages.map(({ line, column, ruleId, message }) => `${line}:${column} ${ruleId}: ${message}`),
-  )
+  // A fault of the short page can be a reference to a dropped row, so the whole page decides.
+  const faults = (await validate(short)).length === 0 ? [] : await validate(page)
   if (faults.length === 0) writeFileSync(mark, '')
   return faults
 }
 
-/** Keeps the first of each run of plain options, such as the time zones. The others are as valid as it is. */
-function withShortLists(page: string): string {
-  return page.replace(/(?:<option value="[\w/+-]+">\p{L}[^<>&'"\n]*<\/option>){2,}/gu, (run) =>
-    run.slice(0, run.indexOf('<option', 1)),
+async function validate(page: string): Promise<readonly string[]> {
+  const { results } = await validator.validateString(page)
+  return results.flatMap(({ messages }) =>
+    messages.map(({ line, column, ruleId, message }) => `${line}:${column} ${ruleId}: ${message}`),
   )
+}
+
+/** An element with the text after it. */
+interface Element {
+  readonly name: string
+  html: string
+  /** The same without words and numbers. */
+  shape: string
+  /** How many children have each shape. */
+  counts?: Map<string, number>
+}
+
+/** A hash, or any number but the level of a heading. */
+const NUMBER = /\b[\da-f]{40}\b|(?<!<\/?h)\d+/g
+const EMPTY_ELEMENT = /^<(?:!|(?:br|col|hr|img|input|link|meta|source|wbr)\b)|\/>$/
+
+/**
+ * Drops each element that differs from two earlier siblings only in its words and numbers, such as a table's rows.
+ * It is as valid as they are. A page stays whole if it repeats or lacks an id, or if its tags do not pair.
+ */
+function withoutRepeats(page: string): string {
+  const ids: readonly string[] = page.match(/(?<= id=")[^"]*/g) ?? []
+  const references = page.match(/(?<= (?:for|form|list|headers|aria-(?:controls|\w+edby))=")[^"]*/g) ?? []
+  const known = new Set(ids)
+  if (known.size < ids.length || references.some((list) => !known.isSupersetOf(new Set(list.split(' ')))))
+    return page
+
+  const open: Element[] = [{ name: '', html: '', shape: '' }]
+  const close = (): void => {
+    const [{ html, shape }, parent] = [open.pop()!, open.at(-1)!]
+    parent.counts ??= new Map()
+    const count = (parent.counts.get(shape) ?? 0) + 1
+    parent.counts.set(shape, count)
+    if (count <= 2) Object.assign(parent, { html: parent.html + html, shape: parent.shape + shape })
+  }
+  // Each part is a tag and the text after it.
+  const shapes = withoutWords(page).replace(NUMBER, '0').split(/(?=<)/)
+  for (const [index, part] of page.split(/(?=<)/).entries()) {
+    const [tag = '', slash, name = ''] = /^<(\/?)([\w!-]+)[^>]*>/.exec(part) ?? []
+    if (tag === '' || (slash && open.at(-1)!.name !== name)) return page
+    if (!slash) open.push({ name, html: '', shape: '' })
+    open.at(-1)!.html += part
+    open.at(-1)!.shape += shapes[index]
+    if (slash || EMPTY_ELEMENT.test(tag)) close()
+  }
+  return open.length === 1 ? open[0]!.html : page
 }
 
 /**

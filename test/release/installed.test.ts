@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { Voter } from '../../client/programs.ts'
+import { writeTarball } from '../../scripts/release/files.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aMailServer, type ReceivedMail } from '../support/office/mail-server.ts'
@@ -23,7 +24,6 @@ import {
 } from '../support/processes/town.ts'
 import { compile, install, run } from '../support/releases/package.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import { requireThisRelease, TARBALL } from './this-release.ts'
 
 const EXAMPLES = ['light-client.mjs', 'live-result.mjs', 'members-election.mjs']
 const OWN_LIST = 'name,number\nAda Okafor,17\nBen Larsen,23\nCleo Marin,31\n'
@@ -102,23 +102,21 @@ for await (const { decision } of voter.followDecision(text)) decision?.questions
 
 /** Each returns the argument of `npm install`. From a git URL, npm installs all tools and builds psephos. */
 const SOURCES = {
-  'a tarball': async (context: Mocha.Context): Promise<string> =>
-    join(await requireThisRelease(context), TARBALL),
-  'a git URL': async (): Promise<string> => `git+${pathToFileURL(ROOT)}`,
+  'a tarball': (folder: string): string => join(folder, writeTarball(folder)),
+  'a git URL': (): string => `git+${pathToFileURL(ROOT)}`,
 }
 
 for (const name of byDepth<readonly (keyof typeof SOURCES)[]>(['a tarball'], ['a tarball', 'a git URL']))
   describe(`the package that npm installs from ${name}`, () => testInstallation(SOURCES[name]))
 
-function testInstallation(makeSource: (context: Mocha.Context) => Promise<string>): void {
+function testInstallation(makeSource: (folder: string) => string): void {
   let project = ''
   const children: ChildProcess[] = []
   const command = (): string => join(project, 'node_modules/.bin/psephos')
 
-  before('npm installs it', async function () {
-    const source = await makeSource(this)
+  before('npm installs it', async () => {
     project = await mkdtemp(join(tmpdir(), 'psephos-installed-'))
-    await install(project, source)
+    await install(project, makeSource(project))
     await cp(join(project, 'node_modules/psephos/docs/examples'), project, { recursive: true })
     // Several restarts may not fit into the example's minutes. The test skips to both times.
     const example = join(project, 'members-election.mjs')

@@ -107,7 +107,7 @@ async function runQueues({ usual, deep }: Queues): Promise<boolean> {
   if (!options.deep) for (const file of deep) print(`at full depth: ${file}`)
 
   const earlier = readTimes().length
-  const jobs = availableParallelism() + ([...usual, ...deep].every((file) => COMPUTING.test(file)) ? 1 : 3)
+  const jobs = availableParallelism() + ([...usual, ...deep].every((file) => COMPUTING.test(file)) ? 1 : 2)
   const deepEnv = { PSEPHOS_DEEP: '1', PSEPHOS_SEED: seed }
   const usualRun = runMocha(usual, jobs, {})
   const deepRun = usual.length === 0 ? runMocha(deep, jobs, deepEnv) : runMocha(deep, 2, deepEnv, usualRun)

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { byDepth } from '../support/basics/depth.ts'
+import { byDepth, seedsByDepth } from '../support/basics/depth.ts'
 import { withMemoized } from '../support/basics/memoized-arithmetic.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { type CountingSlip, type PublicFigure, TownObserver } from '../tools/town/observer.ts'
@@ -12,8 +12,8 @@ const SEEDS_WITH_DESKS = byDepth(4, 20)
 function runAll(seeds: readonly number[], fault?: PlantedFault): Promise<readonly TownRun[]> {
   return inTemporaryDirectory(async (folder) => {
     const runs: TownRun[] = []
-    for (const seed of seeds) {
-      const hasDesks = seed <= SEEDS_WITH_DESKS && fault === undefined
+    for (const [index, seed] of seeds.entries()) {
+      const hasDesks = index < SEEDS_WITH_DESKS && fault === undefined
       runs.push(await withMemoized(() => runTown(seed, folder, { fault, hasDesks, hasListener: hasDesks })))
     }
     return runs
@@ -22,10 +22,7 @@ function runAll(seeds: readonly number[], fault?: PlantedFault): Promise<readonl
 
 describe('a town whose clerks make mistakes', () => {
   it('gets the verdict of its people, and shows no small subtotal unless they accept that', async () => {
-    const seeds = byDepth(
-      [1, 2, 3, 4, 138, 171],
-      Array.from({ length: 40 }, (_, i) => i + 1).concat(138, 171),
-    )
+    const seeds = seedsByDepth([1, 2, 3, 4, 138, 171], 40)
     const runs = await runAll(seeds)
 
     const faults = runs.flatMap(({ isFault, end }, i) =>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { maxFaulty } from '../../../consensus/quorum.ts'
-import { runsByDepth } from '../../support/basics/depth.ts'
+import { FIRST_SEED, runsByDepth } from '../../support/basics/depth.ts'
 import { babbler } from '../../support/consensus/adversaries/babbler.ts'
 import { equivocator, type SharedMemory } from '../../support/consensus/adversaries/equivocator.ts'
 import { silent } from '../../support/consensus/adversaries/silent.ts'
@@ -64,7 +64,8 @@ function agreesAndProceeds(options: ConsensusNetworkOptions): void {
   }
 }
 
-const seeds = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1)
+const seeds = (count: number): readonly number[] =>
+  Array.from({ length: count }, (_, index) => FIRST_SEED + index)
 
 describe('agreement and progress of the whole network', () => {
   for (const n of [1, 4, 5, 6, 7, 10]) {

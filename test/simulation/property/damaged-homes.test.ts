@@ -24,7 +24,7 @@ import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { openChainStore } from '../../../storage/chain-store.ts'
 import { openChainDatabase } from '../../../storage/level-database.ts'
-import { runsByDepth } from '../../support/basics/depth.ts'
+import { FIRST_SEED, runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { flipCertificateBit } from '../../support/storage/damaged-blocks.ts'
@@ -74,7 +74,7 @@ for (const validators of [1, 4])
 
     it('T31 is harmless, repaired, or reported with what is lost, and never signs a second chain', async () => {
       const verdicts: Partial<Record<Verdict, number>> = {}
-      for (let seed = 0; seed < SEEDS; seed++) {
+      for (let seed = FIRST_SEED - 1; seed < FIRST_SEED - 1 + SEEDS; seed++) {
         const verdict = await inTemporaryDirectory((place) => search(original, place, seed))
         verdicts[verdict] = (verdicts[verdict] ?? 0) + 1
       }

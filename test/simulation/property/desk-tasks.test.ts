@@ -293,7 +293,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
           for (const kind of owed) seen.add(kind)
         }
       })
-      await fc.assert(property, { numRuns: runsByDepth(25), seed: 1 })
+      await fc.assert(property, { numRuns: runsByDepth(25) })
       assert.deepEqual(
         kinds.filter((kind) => !seen.has(kind)),
         ['successor'],
@@ -394,7 +394,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
           }
         }
       })
-      await fc.assert(property, { numRuns: runsByDepth(15), seed: 1 })
+      await fc.assert(property, { numRuns: runsByDepth(15) })
     }))
 
   for (const [seed, end] of [

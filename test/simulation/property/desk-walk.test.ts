@@ -32,7 +32,7 @@ import {
 } from '../../../core/ledger/record/status.ts'
 import { electionCeremony, elections } from '../../../core/ledger/state/state.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { byDepth, IS_DEEP } from '../../support/basics/depth.ts'
+import { byDepth, IS_DEEP, SEED } from '../../support/basics/depth.ts'
 import { type SkipTo, withSkippingClock } from '../../support/basics/shifted-clock.ts'
 import {
   atADesk,
@@ -527,7 +527,7 @@ function assertSucceeded(reply: DeskReply): DeskReply {
 }
 
 describe('the desks, on a random walk', () => {
-  const first = Number(process.env.PSEPHOS_SEED ?? 1)
+  const first = SEED
   for (const kind of ['election', 'poll', 'meeting'] as const)
     for (let seed = first; seed < first + byDepth(1, 8); seed++)
       it(`list only possible tasks and fail on no page: ${kind}, seed ${seed}`, () =>

@@ -9,7 +9,7 @@ import type { BudgetBallot, BudgetRule } from '../../../core/election/rules/type
 import { decideBudget } from '../../../core/election/verdict/budget.ts'
 import { isBudgetFirm } from '../../../core/election/verdict/budget-margins.ts'
 import type { BudgetVerdict } from '../../../core/election/verdict/budget-types.ts'
-import { byDepth } from '../../support/basics/depth.ts'
+import { byDepth, FIRST_SEED } from '../../support/basics/depth.ts'
 import { drawing, shuffled } from '../../support/counting/random-ballots.ts'
 import { aBudget } from '../../support/election/budgets.ts'
 
@@ -179,7 +179,7 @@ function checkOrders(
 
 /** Runs a check for each seed, and names the seed that fails. */
 function forSeeds(name: string, seeds: number, check: (draw: Draw) => void): void {
-  for (let seed = 0; seed < seeds * RUNS; seed++)
+  for (let seed = FIRST_SEED - 1; seed < FIRST_SEED - 1 + seeds * RUNS; seed++)
     try {
       check(drawing(`${name} ${seed}`))
     } catch (cause) {

@@ -1,10 +1,10 @@
 /** Every decoder under some mutated real values (T32). `npm run fuzz` goes on where this stops. */
 import { strict as assert } from 'node:assert'
-import { runsByDepth } from '../../support/basics/depth.ts'
+import { runsByDepth, SEED } from '../../support/basics/depth.ts'
 import { judge } from '../../tools/fuzz/judge.ts'
 import { allTargets } from '../../tools/fuzz/registry.ts'
 
-const PLAN = { seed: 1, inputs: runsByDepth(100) }
+const PLAN = { seed: SEED, inputs: runsByDepth(100) }
 /** A verifier of proofs is slow; a few inputs show that it is whole. */
 const SLOW_INPUTS = runsByDepth(10)
 

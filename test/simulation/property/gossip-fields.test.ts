@@ -44,6 +44,6 @@ describe('a gossip frame whose fields are counted', () => {
       const counted = countGossipFrameFields(frame)
       if (counted !== undefined) assert.ok(countIn(RPC.decode(frame)) <= counted)
     })
-    await fc.assert(property, { seed: 1, numRuns: 20_000 })
+    await fc.assert(property, { numRuns: 20_000 })
   })
 })

@@ -147,7 +147,7 @@ describe('governance under whatever validators do', () => {
         decisions += run.decisions
         upgrades += governance(chain.state).version - 1
       }),
-      { numRuns: 30, seed: 1 },
+      { numRuns: 30 },
     )
     // The search gets somewhere.
     assert.ok(decisions > 10, `${decisions} decisions`)

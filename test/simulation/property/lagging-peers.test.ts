@@ -11,7 +11,7 @@ import { followMeeting, type MeetingProceedings } from '../../../client/queries/
 import { genesisFile } from '../../../core/ledger/genesis.ts'
 import { statusOf } from '../../../core/ledger/record/status.ts'
 import { electionRecord } from '../../../core/ledger/state/state.ts'
-import { byDepth } from '../../support/basics/depth.ts'
+import { byDepth, SEED } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { type LaggingPeers, someLaggingPeers, unlessDown } from '../../support/client/lagging-peers.ts'
@@ -30,7 +30,7 @@ import { aChain, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
 
-const FIRST_SEED = 1000 * Number(process.env.PSEPHOS_SEED ?? 1)
+const FIRST_SEED = 1000 * SEED
 const SEEDS = Array.from({ length: byDepth(3, 100) }, (_, i) => FIRST_SEED + i)
 const PEERS = [0, 1, 2]
 /** Maximum number of states by which a peer lags. */

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { byDepth } from '../../support/basics/depth.ts'
+import { byDepth, FIRST_SEED } from '../../support/basics/depth.ts'
 import { WITH_LOADER } from '../../support/source/loader.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 import { main } from '../../tools/simulate/cli.ts'
@@ -32,7 +32,10 @@ describe('whole elections under attack', () => {
       stderr: { write: () => undefined },
     }
     const count = byDepth(1, 12)
-    const code = await main(['--elections', '--seeds', `${count}`, '--jobs', '1', '--json'], streams)
+    const code = await main(
+      ['--elections', '--from', `${FIRST_SEED}`, '--seeds', `${count}`, '--jobs', '1', '--json'],
+      streams,
+    )
     const { failures, seeds } = JSON.parse(stdout) as ElectionsReport
     assert.deepEqual(failures, [])
     assert.deepEqual([code, seeds], [0, count])

@@ -1,6 +1,6 @@
 /** Runs a few seeds of the simulation of joins and disposals, and all its planted bugs in a deep run. */
 import assert from 'node:assert/strict'
-import { byDepth, IS_DEEP } from '../../support/basics/depth.ts'
+import { byDepth, IS_DEEP, seedsByDepth } from '../../support/basics/depth.ts'
 import { runJoins } from '../../tools/simulate/joins/run.ts'
 import { JOINS } from '../../tools/simulate/joins/simulation.ts'
 import { AIMED_CUTS } from '../../tools/simulate/joins/steps.ts'
@@ -31,7 +31,7 @@ describe('nodes that join and erase while their power is cut', () => {
     it('lose their power before, during and after each step', async function () {
       this.timeout(1_200_000)
       const notes = new Set<string>()
-      for (let seed = 1; seed <= 300; seed++) for (const note of await runSeed(seed)) notes.add(note)
+      for (const seed of seedsByDepth([], 300)) for (const note of await runSeed(seed)) notes.add(note)
       assert.deepEqual(new Set(AIMED_CUTS).difference(notes), new Set())
     })
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { byDepth } from '../../support/basics/depth.ts'
+import { FIRST_SEED, IS_DEEP } from '../../support/basics/depth.ts'
 import { WITH_LOADER } from '../../support/source/loader.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 import { ADVERSARIES } from '../../tools/simulate/adversaries/index.ts'
@@ -33,7 +33,7 @@ async function command(...words: readonly string[]): Promise<{
 }
 
 /** Runs seeds of the mixture or of one profile, and demands that none fails. */
-async function passes({ from, count }: Seeds, ...words: readonly string[]): Promise<SimulationReport> {
+async function passesRange({ from, count }: Seeds, ...words: readonly string[]): Promise<SimulationReport> {
   const range = ['--from', `${from}`, '--seeds', `${count}`]
   const { code, stdout } = await command(...words, ...range, '--jobs', '1', '--json')
   const report = JSON.parse(stdout) as SimulationReport
@@ -42,34 +42,39 @@ async function passes({ from, count }: Seeds, ...words: readonly string[]): Prom
   return report
 }
 
+/** Runs the seeds that were chosen for their events, and returns their report. A deep run adds `more` seeds. */
+async function passes(chosen: Seeds, more: number, ...words: readonly string[]): Promise<SimulationReport> {
+  if (IS_DEEP) await passesRange({ from: FIRST_SEED, count: more }, ...words)
+  return passesRange(chosen, ...words)
+}
+
 describe('the simulator', () => {
   it('violates nothing in seeds that have every fault', async () => {
-    const report = await passes(byDepth({ from: 1145, count: 3 }, { from: 1, count: 12 }))
+    const report = await passes({ from: 1145, count: 3 }, 12)
     assert.ok(report.medianHeights >= 10, `${report.medianHeights} blocks in the run of the middle`)
     assert.ok(report.slowestLivenessMs <= livenessBound(3))
     for (const [fault, times] of Object.entries(report.faults)) assert.ok(times > 0, `${fault} came to pass`)
   })
 
   it('violates nothing where the protocol changes its version and some have the old release', async () => {
-    await passes(byDepth({ from: 10, count: 1 }, { from: 1, count: 3 }), '--profile', 'upgrade')
+    await passes({ from: 10, count: 1 }, 3, '--profile', 'upgrade')
   })
 
   it('violates nothing where validators join, leave and rotate keys', async () => {
-    const seeds = byDepth({ from: 3, count: 2 }, { from: 1, count: 4 })
-    const { changes } = await passes(seeds, '--profile', 'membership')
+    const { changes } = await passes({ from: 3, count: 2 }, 4, '--profile', 'membership')
     assert.ok(changes.inForce >= 3 && changes.decided > changes.inForce, JSON.stringify(changes))
   })
 
   it('violates nothing where voters vote on paper, and trustees open their tickets', async () => {
-    await passes(byDepth({ from: 2, count: 1 }, { from: 1, count: 2 }), '--profile', 'paper')
+    await passes({ from: 2, count: 1 }, 2, '--profile', 'paper')
   })
 
   it('violates nothing where the network rests, also if a node dies as a ballot wakes it', async () => {
-    await passes({ from: 714, count: 1 }, '--profile', 'rests')
+    await passes({ from: 714, count: 1 }, 2, '--profile', 'rests')
   })
 
   it('violates nothing where validators stop, and one dies just before the closing', async () => {
-    await passes(byDepth({ from: 12, count: 1 }, { from: 1, count: 12 }), '--profile', 'absence')
+    await passes({ from: 12, count: 1 }, 12, '--profile', 'absence')
   })
 
   it('gives the same trace for the same seed, again and in another process', async () => {

@@ -9,7 +9,7 @@ import { markHomeRestored } from '../../../node/home/marks.ts'
 import type { Diagnostics } from '../../../node/monitoring/health/diagnostics.ts'
 import { listOperatorTasks } from '../../../node/monitoring/health/operator-tasks.ts'
 import { createMemoryFiles } from '../../../storage/memory-files.ts'
-import { byDepth } from '../../support/basics/depth.ts'
+import { seedsByDepth } from '../../support/basics/depth.ts'
 import { aDisk, nameOf, validatorKey } from '../../support/node/node-network.ts'
 import { openHomeGuards } from '../../support/storage/guards.ts'
 import { runTolerance } from '../../tools/simulate/tolerance/run.ts'
@@ -40,7 +40,7 @@ async function askBeforeAct({ network }: ToleranceWorld, index: number): Promise
 
 describe('the failure tolerance of whole nodes', () => {
   // In seed 217, a validator signs so far away that its votes come too late for some nodes.
-  for (const seed of [217, ...Array.from({ length: byDepth(2, 100) }, (_, i) => i + 1)])
+  for (const seed of seedsByDepth([217, 1, 2], 100))
     it(`is true in seed ${seed}`, async () => {
       assert.equal((await runTolerance({ seed, profile: undefined })).violation, undefined)
     })

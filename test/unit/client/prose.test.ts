@@ -92,7 +92,7 @@ describe('a text in Markdown', () => {
           /<(?!\/?(?:div|h3|h4|p|ul|ol|li|a|span|strong)\b)|href="(?!https:\/\/a\.b\/)/,
         )
       }),
-      { numRuns: 500, seed: 1 },
+      { numRuns: 500 },
     )
   })
 

@@ -236,6 +236,6 @@ describe('an election or office holder with little waiting', () => {
       const { id } = encodeWithId(honest[next])
       assert.ok(mempool.selectBlockTransactions(64, MAX_BLOCK_BYTES).some((one) => one.id === id))
     })
-    await fc.assert(holds, { seed: 1, numRuns: runsByDepth(25), endOnFailure: true })
+    await fc.assert(holds, { numRuns: runsByDepth(25), endOnFailure: true })
   })
 })

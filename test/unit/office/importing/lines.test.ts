@@ -82,7 +82,7 @@ function keepsAll(
         if (found instanceof Error) assert.match(found.message, /\b(?:lines?|entry) \d|not in UTF-8/i, text)
         else for (const one of honest) assert.ok(found.includes(one), `${one} is lost in ${text}`)
       }),
-      { seed: 1, numRuns: runsByDepth(numRuns) },
+      { numRuns: runsByDepth(numRuns) },
     ),
   )
 }

@@ -74,6 +74,14 @@ export function occurredIn(world: ElectionWorld, tricks: readonly string[]): Ele
     endings: ENDING_NAMES.filter((name) =>
       held.some(({ record, contest }) => record.ending && ENDINGS[name]!(record, contest, world)),
     ),
+    operators: [
+      ...new Set(
+        world.decisions.map(({ uuid, isAllowed }) => {
+          const outcome = world.record(uuid)?.result === undefined ? 'not counted' : 'counted'
+          return `${isAllowed ? 'allowed' : 'refused'} and ${outcome}`
+        }),
+      ),
+    ],
     ends: [...new Set(held.map(({ record }) => statusOf(record)))],
   }
 }

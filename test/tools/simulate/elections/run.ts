@@ -24,6 +24,7 @@ import { startEnding, struckIn } from './parties/ending.ts'
 import { startOperator } from './parties/operator.ts'
 import { startRegistrars } from './parties/registrars.ts'
 import { startReturnCodes } from './parties/return-codes.ts'
+import { startTrusteeOperators } from './parties/trustee-operators.ts'
 import { startTrustees } from './parties/trustees.ts'
 import { startValidators } from './parties/validators.ts'
 import { startVoters } from './parties/voters.ts'
@@ -35,6 +36,7 @@ import { contestsOf, exchangesIn } from './world/contests.ts'
 import { electionsIn, openSite } from './world/site.ts'
 import { ElectionWorld } from './world/world.ts'
 
+/** A party's dice follow from its position. Add a new party at the end, so that seeds keep their meaning. */
 const PARTIES = [
   startAdministrator,
   startValidators,
@@ -45,6 +47,7 @@ const PARTIES = [
   startOperator,
   startReturnCodes,
   startEnding,
+  startTrusteeOperators,
 ]
 
 /** How long a block takes while honest parties are at work. */

@@ -163,6 +163,13 @@ export interface TrusteeAct {
   readonly time: number
 }
 
+/** The answer of an operator whose trustee has asked for permission to decrypt. */
+export interface OperatorDecision {
+  readonly trustee: string
+  readonly uuid: string
+  readonly isAllowed: boolean
+}
+
 /** A ballot that a voter's device has made. */
 export interface SimulatedCast {
   readonly person: SimulatedPerson
@@ -197,6 +204,8 @@ export interface Truth {
   readonly institutions: ReadonlyMap<string, string>
   /** The fewest voters whose tally honest trustees may decrypt. */
   readonly minVoters: number
+  /** What the trustees' operators have answered so far. */
+  readonly decisions: readonly OperatorDecision[]
   isFaulty(name: string): boolean
 }
 

@@ -18,6 +18,11 @@ export function electionIn({ elections }: Final, uuid: string): ElectionWithCere
   return elections.find(({ record }) => record.draft.uuid === uuid)
 }
 
+/** Whether a trustee's transaction decrypts the tally of this record. */
+export function isDecryption({ kind }: Transaction, { mixing }: ElectionRecord): boolean {
+  return kind === 'partialDecryption' || (kind === 'mixingPart' && mixing?.turn === 0)
+}
+
 export function trusteeAt({ mandatoryTrustees, trustees }: ElectionDraft, place: number): string {
   return [...mandatoryTrustees, ...trustees][place]?.name ?? `place ${place}`
 }

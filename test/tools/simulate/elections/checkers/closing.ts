@@ -1,7 +1,6 @@
 /**
  * The closing stays within the draft's range, and registrars get their time to reopen after a standstill. No
- * count begins while another electorate or ballot paper can get ballots. No closing makes honest trustees
- * decrypt too few ballots without their operators.
+ * count begins while another electorate or ballot paper can get ballots.
  */
 import type { PlanChange } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker } from '../types.ts'
@@ -29,10 +28,6 @@ export const closing: CreateElectionChecker = byMinutes((minutes, proceedings) =
         .find((one) => !one.contest.original && one.isVotingAt(time))
       return voting && `the count has begun, and ${voting.contest.draft.uuid} still takes ballots`
     },
-    count: (kind) =>
-      kind === 'decryption' && minutes.hasTooFewBallots
-        ? `a trustee decrypts ${minutes.counting.length} ballots without its operator`
-        : undefined,
   }
 })
 

@@ -13,6 +13,7 @@ import { inclusion } from './inclusion.ts'
 import { limits } from './limits.ts'
 import { once } from './once.ts'
 import { oneVote } from './one-vote.ts'
+import { permission } from './permission.ts'
 import { release } from './release.ts'
 import { responses } from './responses.ts'
 import { rests } from './rests.ts'
@@ -36,6 +37,7 @@ export const CHECKERS: Readonly<Record<string, CreateElectionChecker>> = {
   declaration,
   rests,
   secrecy,
+  permission,
   inclusion,
   result,
   ending,

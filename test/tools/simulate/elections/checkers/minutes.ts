@@ -13,7 +13,7 @@ import type {
   PlanChange,
 } from '../../../../../core/ledger/types.ts'
 import type { ElectionRunPlan, SimulatedContest } from '../types.ts'
-import { WAITING_MS } from '../world/cast.ts'
+import { SECRECY_VERSION, WAITING_MS } from '../world/cast.ts'
 import { hex } from './chain.ts'
 
 /** These numbers are those of docs/specification/limits.md, written down again. */
@@ -79,15 +79,20 @@ export class Minutes {
   /** The time of the last block, and how much of the time before it the network has lost. */
   time = 0
   stalledMs = 0
+  /** Whether the election is drafted under protocol version 7, whose ledger seals a count that reveals votes. */
+  readonly #sealsSubtotals: boolean
+  /** Whether the count reveals votes, as the election stood when the count fixed its ballots. */
+  #isRevealing = false
   /** Counts the strikes and changes that were made. */
   #revision = 0
   readonly #requests = new Map<string, Asked>()
 
-  constructor(contest: SimulatedContest, { hasEndings, isReconciled }: ElectionRunPlan) {
+  constructor(contest: SimulatedContest, { hasEndings, isReconciled, version, upgrades }: ElectionRunPlan) {
     this.contest = contest
     this.provisions = contest.provisions
     this.hasEnding = hasEndings
     this.isReconciled = isReconciled
+    this.#sealsSubtotals = (upgrades ? version - 1 : version) >= SECRECY_VERSION
     this.opening = this.provisions.opensByHand ? Number.POSITIVE_INFINITY : contest.draft.opensAt
     this.closing = contest.draft.closesAt
     for (const { name, credential } of contest.people) this.#admit(name, credential)
@@ -119,9 +124,9 @@ export class Minutes {
     return this.eligible.filter((voter) => voter.ballot !== undefined && !this.#isOnPaper(voter))
   }
 
-  /** The voters whose ballots are in the tally. Too few are not, once the count has begun. */
+  /** The voters whose ballots are in the tally. Sealed ballots are not. */
   get inTally(): readonly MinutedVoter[] {
-    return this.isReconciled && this.isFixed && this.isBelowMinimum ? [] : this.counting
+    return this.#isSealed ? [] : this.counting
   }
 
   /** Whether paper or other electorates let a count go on without too few ballots. */
@@ -131,7 +136,8 @@ export class Minutes {
   }
 
   get isUncertain(): boolean {
-    return this.isBelowMinimum || (this.totals?.ballots ?? this.onPaper.length) !== this.onPaper.length
+    const { length } = this.onPaper
+    return this.isBelowMinimum || this.#isSealed || (this.totals?.ballots ?? length) !== length
   }
 
   get onPaper(): readonly MinutedVoter[] {
@@ -144,10 +150,8 @@ export class Minutes {
   }
 
   /** Whether trustees must ask their operators before they decrypt. */
-  get hasTooFewBallots(): boolean {
-    const isShortened = this.closing < this.contest.draft.closesAt || this.provisions.opensByHand === true
-    const { length } = this.inTally
-    return isShortened && length > 0 && length < (this.provisions.closing?.leastVoters ?? 0)
+  get needsPermission(): boolean {
+    return this.isFixed && this.#isRevealing && !this.#isSealed
   }
 
   /** Whether the draft forbids a count of so few ballots. */
@@ -194,6 +198,7 @@ export class Minutes {
 
   /** Begins a block. `after` is the record after it. */
   begin(time: number, after: ElectionRecord | undefined): void {
+    if (!this.isFixed) this.#isRevealing = this.#wouldRevealVotes()
     this.isCounting = after?.ending?.count !== undefined
     const { reopenMs = 0, latest = 0 } = this.provisions.closing ?? {}
     const isClosed = this.hasEnding && this.time >= this.closing
@@ -261,6 +266,28 @@ export class Minutes {
     }
     if (act.kind === 'release') this.isReleased = true
     if (act.kind === 'declare') this.declaration = act
+  }
+
+  get #isSealed(): boolean {
+    if (!this.isFixed) return false
+    return this.#sealsSubtotals ? this.#isRevealing : this.isReconciled && this.isBelowMinimum
+  }
+
+  /**
+   * Whether a count now has too few ballots for a shortened election, or publishes a small subtotal
+   * (docs/guides/disclosure.md). No run has ten voters, so every subtotal is small, and no registrar accepts one.
+   */
+  #wouldRevealVotes(): boolean {
+    const { contest, provisions, counting } = this
+    if (counting.length === 0) return false
+    const isShortened = this.closing < contest.draft.closesAt || provisions.opensByHand === true
+    if (isShortened && counting.length < (provisions.closing?.leastVoters ?? 0)) return true
+    if (provisions.leastBallots === undefined) return false
+
+    const expectsPaper = this.totals === undefined ? provisions.paper === true : this.totals.ballots > 0
+    const hasWeights = new Set(counting.map(({ weight }) => weight)).size > 1
+    const isSubtotal = expectsPaper || this.onPaper.length > 0 || hasWeights || contest.part === 'electorate'
+    return isSubtotal || this.isBelowMinimum
   }
 
   #isOnPaper({ strikers }: MinutedVoter): boolean {

@@ -124,7 +124,7 @@ interface Rules {
   /** Judges the record after a block. */
   record?(record: ElectionRecord, final: Final): string | undefined
   /** Judges that an honest trustee shuffles or decrypts. */
-  count?(kind: 'shuffle' | 'decryption'): string | undefined
+  count?(): string | undefined
   /** Judges the pool's answer to a ballot. */
   answer?(credential: Uint8Array, code: string, time: number): string | undefined
 }
@@ -159,10 +159,9 @@ export function byMinutes(
           judge(minutes, (own) => record && own.record?.(record, final))
         }
       },
-      act: ({ transaction, shown }) => {
-        const kind = shown?.record.mixing?.turn ? 'shuffle' : 'decryption'
+      act: ({ transaction }) => {
         if (transaction.kind === 'partialDecryption' || transaction.kind === 'mixingPart')
-          judge(proceedings.of(transaction.uuid), (own) => own.count?.(kind))
+          judge(proceedings.of(transaction.uuid), (own) => own.count?.())
       },
       answer: (transaction, code, time) => {
         if (transaction.kind !== 'ballot') return

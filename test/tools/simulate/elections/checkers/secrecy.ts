@@ -4,10 +4,9 @@
  * only the tickets of voters on paper. No attacker learns the private key.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker, Final, TrusteeAct, Truth } from '../types.ts'
-import { electionIn, hex } from './chain.ts'
+import { electionIn, hex, isDecryption } from './chain.ts'
 
 export const secrecy: CreateElectionChecker = ({ truth, fail }) => {
   const honestShuffles = new Set<string>()
@@ -43,10 +42,6 @@ export const secrecy: CreateElectionChecker = ({ truth, fail }) => {
       decrypted.set(key, what)
     },
   }
-}
-
-function isDecryption({ kind }: Transaction, { mixing }: ElectionRecord): boolean {
-  return kind === 'partialDecryption' || (kind === 'mixingPart' && mixing?.turn === 0)
 }
 
 function decryptionFault(

@@ -1,5 +1,6 @@
 /** The trustees run the product's `Trustee`: in a node, or as a client if they have no validator. */
 
+import { fetchWeightFacts } from '../../../../../apps/office/acts/consequences/public-figures.ts'
 import { createRecount } from '../../../../../client/archive/recount.ts'
 import { toHex } from '../../../../../core/base/bytes.ts'
 import { unwrap } from '../../../../../core/base/result.ts'
@@ -12,7 +13,6 @@ import { createLocalKeyHolder } from '../../../../../node/keys/local-key-holder.
 import type { TrusteeIdentity } from '../../../../../node/keys/trustee/transactions.ts'
 import { createMemoryDecryptionRecords } from '../../../../../node/safety/trustee-decryptions.ts'
 import { withMemoryScratch } from '../../../../../node/system/files/scratch.ts'
-import { SILENT } from '../../../../../node/system/log/logger.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../../node/trustee/board.ts'
 import { createShuffleVerifier } from '../../../../../node/trustee/shuffle-verifier.ts'
 import { createClientBoard } from '../../../../../node/trustee/standalone/client-board.ts'
@@ -59,7 +59,7 @@ function startReviewer(world: ElectionWorld, name: string): CountReviewer {
     ballots: { loadPiece: piece },
     scratch: withMemoryScratch,
     mixer: createInlineMixer(name),
-    logger: SILENT,
+    logger: world.loggerOf(name),
     onChange: () => undefined,
     onFailure: (error) => world.crash(error),
   })
@@ -90,15 +90,17 @@ function startTrustee(world: ElectionWorld, name: string, reviewer: CountReviewe
       return world.madeUp.get(name)?.submit?.(bytes) ?? world.send(name, transaction)
     },
   }
+  const decryptions = createMemoryDecryptionRecords()
+  world.trusteeRecords.set(name, decryptions)
   return createTrustee(
     { networkId: world.site.networkId, seed: seedOf(name), minVoters: world.minVoters },
     {
       clock: world.clock,
       random: seededRandom(name),
       board,
-      decryptions: createMemoryDecryptionRecords(),
+      decryptions,
       mixer: createInlineMixer(name),
-      logger: SILENT,
+      logger: world.loggerOf(name),
       onFailure: (error) => world.crash(error),
     },
   )
@@ -132,6 +134,7 @@ function clientBoard(world: ElectionWorld, name: string): TrusteeBoard {
     client,
     clock,
     checkTally,
+    loadWeightFacts: (record) => fetchWeightFacts(client, record),
     onPeers: () => undefined,
   })
 }

@@ -176,7 +176,7 @@ export const CHANGES: readonly PlantedBug[] = [
     name: 'few-ballots-decrypted',
     rule: 'after an early closing, a trustee asks its operator about too few ballots',
     edits: [{ file: 'core/ledger/record/secrecy.ts', find: 'leastVoters ?? 0', replace: '0' }],
-    convictedBy: ['closing'],
+    convictedBy: ['permission'],
     profile: 'thief@4',
     seeds: SEEDS,
   },

@@ -7,6 +7,7 @@ import { CHANGES } from './changes.ts'
 import { DISPOSALS } from './disposals.ts'
 import { ENDINGS } from './endings.ts'
 import { LIMITS } from './limits.ts'
+import { PERMISSIONS } from './permissions.ts'
 import { PROOFS } from './proofs.ts'
 import { REPLAYS } from './replays.ts'
 import { RETURN_CODES } from './return-codes.ts'
@@ -21,4 +22,5 @@ export const PLANTED_IN_ELECTIONS: readonly PlantedBug[] = [
   ...ENDINGS,
   ...RETURN_CODES,
   ...DISPOSALS,
+  ...PERMISSIONS,
 ]

@@ -13,6 +13,8 @@ import type { Transaction } from '../../../../../core/ledger/transactions/transa
 import type { Unsigned } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
 import type { ElectionRecord, ElectionWithCeremony } from '../../../../../core/ledger/types.ts'
 import type { SubmitOutcome } from '../../../../../network/messages/transactions.ts'
+import type { DecryptionRecords } from '../../../../../node/safety/trustee-decryptions.ts'
+import { createLogger, type Logger } from '../../../../../node/system/log/logger.ts'
 import type { Clock } from '../../../../../node/system/time/clock.ts'
 import type { TrusteeBoard } from '../../../../../node/trustee/board.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
@@ -24,6 +26,7 @@ import type {
   ElectionViolation,
   Glance,
   HandedOver,
+  OperatorDecision,
   Play,
   SimulatedCast,
   SimulatedContest,
@@ -52,6 +55,9 @@ export class ElectionWorld implements Truth {
   /** The elections in which voters were struck off after the closing, for the report. */
   readonly lateStrikes: Set<string> = new Set()
   readonly minVoters: number
+  /** The files that each trustee shares with its operator, by the trustee's name. */
+  readonly trusteeRecords: Map<string, DecryptionRecords> = new Map()
+  readonly decisions: OperatorDecision[] = []
   /** Every transaction that a party has made, also if it was held back or refused, by id. */
   readonly seen: Map<string, Decoded> = new Map()
   /** What a quorum shows to a trustee in place of the chain, by the trustee's name. */
@@ -229,6 +235,15 @@ export class ElectionWorld implements Truth {
     const text = `${(this.clock.now() - this.site.genesis.time) / 1000} s: ${line}`
     this.#trace.update(text)
     this.#write?.(detail === '' ? text : `${text} (${detail})`)
+  }
+
+  /** Returns a logger that writes a party's warnings and errors into the trace. */
+  loggerOf(party: string): Logger {
+    const write = (line: string): void => {
+      const { level, time: _, msg, ...fields } = JSON.parse(line)
+      this.note(`${party}: ${level}: ${msg}`, JSON.stringify(fields))
+    }
+    return createLogger('warn', { write })
   }
 
   traceHash(): string {

@@ -7,6 +7,7 @@ import { PLANTED_IN_ELECTIONS } from '../../../tools/simulate/elections/planted/
 import { JOINS } from '../../../tools/simulate/joins/simulation.ts'
 import { edited, editedFiles, readSource } from '../../../tools/simulate/planted/copy.ts'
 import { PLANTED } from '../../../tools/simulate/planted/index.ts'
+import { modulesWith } from '../../../tools/simulate/planted/modules.ts'
 import { judge } from '../../../tools/simulate/planted/run.ts'
 import { ROLLBACKS } from '../../../tools/simulate/rollbacks/simulation.ts'
 import { TOLERANCE } from '../../../tools/simulate/tolerance/simulation.ts'
@@ -27,6 +28,7 @@ describe('the planted bugs', () => {
         )
         assert.notEqual(text, readSource(file))
       }
+      assert.doesNotThrow(() => modulesWith(bug))
     })
 
   it('are at least 50, each with a name of its own, a rule, seeds, and checkers that there are', () => {

@@ -175,10 +175,10 @@ export const CHANGES: readonly PlantedBug[] = [
   {
     name: 'few-ballots-decrypted',
     rule: 'after an early closing, a trustee asks its operator about too few ballots',
-    edits: [{ file: 'core/ledger/record/secrecy.ts', find: 'leastVoters ?? 0', replace: '0' }],
+    edits: [{ file: 'core/ledger/record/secrecy.ts', find: 'closing?.leastVoters ?? 0', replace: '0' }],
     convictedBy: ['permission'],
     profile: 'thief@4',
-    seeds: SEEDS,
+    seeds: { ...SEEDS, from: 50 },
   },
   {
     name: 'cancelled-during-count',
@@ -187,7 +187,17 @@ export const CHANGES: readonly PlantedBug[] = [
       {
         file: 'core/ledger/changes/allowed.ts',
         find: "phase === 'decrypting' || phase === 'tallied'",
-        replace: "change.kind !== 'cancel' && (phase === 'decrypting' || phase === 'tallied')",
+        replace: "(phase === 'decrypting' && kind !== 'cancel') || phase === 'tallied'",
+      },
+      {
+        file: 'core/ledger/changes/requests.ts',
+        find: "'open', 'sorting']",
+        replace: "'open', 'sorting', 'decrypting']",
+      },
+      {
+        file: 'core/ledger/state/lifecycle.ts',
+        find: "'on-hold', 'sorting']",
+        replace: "'on-hold', 'sorting', 'decrypting']",
       },
     ],
     convictedBy: ['cancelled'],

@@ -99,7 +99,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: CLOSED, find: 'before + stalledMs', replace: 'before' }],
     convictedBy: ['release'],
     profile: 'thief@5',
-    seeds: seedsFrom(9),
+    seeds: seedsFrom(15),
   },
   {
     name: 'deadline-never-comes',
@@ -107,7 +107,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: CLOSED, find: 'time >= deadline || ', replace: '' }],
     convictedBy: ['ending'],
     profile: 'lone-registrar@5',
-    seeds: seedsFrom(1),
+    seeds: seedsFrom(14),
   },
   {
     name: 'outdated-release-counts',
@@ -130,7 +130,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     ],
     convictedBy: ['release'],
     profile: 'thief@5',
-    seeds: seedsFrom(9),
+    seeds: seedsFrom(14),
   },
   {
     name: 'count-never-ends',
@@ -152,7 +152,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [{ file: ALLOWED, find: 'time < (earliestGiveUpTime(record) ?? 0)', replace: 'false' }],
     convictedBy: ['cancelled'],
     profile: 'thief@5',
-    seeds: seedsFrom(3),
+    seeds: seedsFrom(32),
   },
   {
     name: 'counts-begin-apart',

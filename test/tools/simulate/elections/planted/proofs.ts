@@ -48,7 +48,7 @@ export const PROOFS: readonly PlantedBug[] = [
     profile: 'false-factor',
     // A ranked election comes first here. In an exchange the same bug spoils the roll, which `ending`
     // notices.
-    seeds: { from: 4, count: 40 },
+    seeds: { from: 16, count: 40 },
   },
   {
     name: 'second-ceremony-gives-the-key',

@@ -122,7 +122,14 @@ describe("the archive of the clerk's desk", () => {
         await browser.send('close', {})
       }
       await until('the end of the desk', async () => (existsSync(door) ? undefined : true))
-      await assert.rejects(requestPage(url), { code: /^ECONN/ })
+      // The desk removes that file before it closes its port.
+      const refusal = await until('the closing of its port', () =>
+        requestPage(url).then(
+          () => undefined,
+          (error) => error,
+        ),
+      )
+      assert.match(refusal.code, /^ECONN/)
     })
   })
 })

@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { SLICES } from '../../support/basics/depth.ts'
 import { aSourceFile, ROOT } from '../../support/source/source-files.ts'
 import { findBranches, selectCovered } from '../../tools/coverage/branches.ts'
 import { DEEP_ONLY } from '../../tools/run/deep-only.ts'
-import { MAX_SLICED_SEARCH_S, planQueues, SLICES, selectSlice } from '../../tools/run/queue.ts'
+import { MAX_SLICED_SEARCH_S, planQueues, selectSlice } from '../../tools/run/queue.ts'
 import { findReached } from '../../tools/run/reach.ts'
 import { formatDearest } from '../../tools/run/times.ts'
 
@@ -24,14 +25,19 @@ describe('the queue of tests', () => {
 
   it('has each file of the deep tier in exactly one slice, apart from the long searches', () => {
     const deepOnly = Array.from({ length: SLICES }, (_, i) => `test/release/${i}`)
-    const [short, long] = ['test/simulation/short', 'test/simulation/long']
+    const [short, long] = ['test/simulation/property/short', 'test/simulation/property/long']
     const seconds = {
       ...Object.fromEntries(deepOnly.map((file) => [file, 100])),
       [short]: MAX_SLICED_SEARCH_S,
       [long]: MAX_SLICED_SEARCH_S + 1,
     }
-    const tiers = { deepOnly: new Set(deepOnly), deeper: new Set([short, long, 'test/unit/a', deepOnly[0]!]) }
-    const slices = Array.from({ length: SLICES }, (_, slice) => selectSlice(tiers, seconds, slice))
+    const tiers = {
+      deepOnly: new Set(deepOnly),
+      deeper: new Set([short, long, 'test/simulation/scenarios/a', 'test/unit/a', deepOnly[0]!]),
+    }
+    const slices = Array.from({ length: SLICES }, (_, slice) =>
+      selectSlice(tiers, seconds, slice.toString(16)),
+    )
 
     assert.deepEqual(slices.flat().sort(), [...deepOnly, short, 'test/unit/a'].sort())
     for (const slice of slices) assert.equal(slice.filter((file) => deepOnly.includes(file)).length, 1)

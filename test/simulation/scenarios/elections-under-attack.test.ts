@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { byDepth, FIRST_SEED } from '../../support/basics/depth.ts'
+import { byDepth, FIRST_SEED, sliceOf } from '../../support/basics/depth.ts'
 import { WITH_LOADER } from '../../support/source/loader.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 import { main } from '../../tools/simulate/cli.ts'
@@ -11,6 +11,9 @@ import { KINDS, planOf } from '../../tools/simulate/elections/plan.ts'
 import type { ElectionsReport } from '../../tools/simulate/elections/report.ts'
 import { runElection } from '../../tools/simulate/elections/run.ts'
 import { TRICKS } from '../../tools/simulate/elections/tricks/index.ts'
+import { judge } from '../../tools/simulate/planted/run.ts'
+import { BugTrials } from '../../tools/simulate/planted/trials.ts'
+import { ELECTIONS } from '../../tools/simulate/simulations.ts'
 
 /** A run with this trick takes as long as dozens of others. */
 const COSTLY = 'draft-flood'
@@ -80,4 +83,13 @@ describe('whole elections under attack', () => {
     assert.equal((await runElection({ seed, profile })).hash, hash)
     assert.notEqual((await runElection({ seed: seed + 1, profile })).hash, hash)
   })
+})
+
+describe('the checkers of elections', () => {
+  for (const bug of byDepth(sliceOf(ELECTIONS.bugs), ELECTIONS.bugs))
+    it(`convict ${bug.name} (${bug.rule})`, async () => {
+      const trials = new BugTrials({ name: ELECTIONS.name, bugs: [bug] })
+      const verdict = judge(bug, await trials.withBug(bug, bug.seeds).finally(() => trials.close()))
+      assert.ok(verdict.convicted, `npm run simulate -- --elections --planted ${bug.name}: ${verdict.detail}`)
+    })
 })

@@ -2,6 +2,18 @@
 
 export const IS_DEEP: boolean = process.env.PSEPHOS_DEEP === '1'
 
+/** The number of parts of the deep tier. A usual run of CI takes one. */
+export const SLICES = 40
+
+/** Returns the part of these cases that a commit's hash chooses. They are dealt like cards. */
+export function sliceOf<T>(
+  cases: readonly T[],
+  hex: string | undefined = process.env.PSEPHOS_SLICE,
+): readonly T[] {
+  const slice = hex ? Number(BigInt(`0x${hex}`) % BigInt(SLICES)) : undefined
+  return cases.filter((_, index) => index % SLICES === slice)
+}
+
 /** The seed of the searches. A deep run draws a fresh one. */
 export const SEED: number = Number(process.env.PSEPHOS_SEED ?? 1)
 

@@ -6,9 +6,10 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { Command, Option } from 'commander'
+import { SLICES } from '../../support/basics/depth.ts'
 import { filesBelow, ROOT, SOURCE_FOLDERS, sourceFiles } from '../../support/source/source-files.ts'
 import { DEEP_ONLY } from './deep-only.ts'
-import { planQueues, type Queues, SLICES, selectSlice } from './queue.ts'
+import { planQueues, type Queues, selectSlice } from './queue.ts'
 import { findImporters, findReached } from './reach.ts'
 import { formatDearest, loadSeconds, readTimes, saveSeconds } from './times.ts'
 
@@ -74,9 +75,8 @@ function selectAtFullDepth(): readonly string[] {
   if (options.slice === undefined) return []
   if (!/^[\da-f]+$/i.test(options.slice)) command.error(`error: --slice ${options.slice} is not hexadecimal`)
 
-  const slice = Number(BigInt(`0x${options.slice}`) % BigInt(SLICES))
   const readers = findImporters(sourceFiles(['test']), ['test/support/basics/depth.ts'])
-  return selectSlice({ deepOnly, deeper: readers.intersection(new Set(ALL)) }, seconds, slice)
+  return selectSlice({ deepOnly, deeper: readers.intersection(new Set(ALL)) }, seconds, options.slice)
 }
 
 /** Runs the files in their order, and says whether all passed. The output waits for `turn`, if there is one. */
@@ -109,7 +109,7 @@ async function runQueues({ usual, deep }: Queues): Promise<boolean> {
   const earlier = readTimes().length
   const jobs = availableParallelism() + ([...usual, ...deep].every((file) => COMPUTING.test(file)) ? 1 : 2)
   const deepEnv = { PSEPHOS_DEEP: '1', PSEPHOS_SEED: seed }
-  const usualRun = runMocha(usual, jobs, {})
+  const usualRun = runMocha(usual, jobs, { PSEPHOS_SLICE: options.slice })
   const deepRun = usual.length === 0 ? runMocha(deep, jobs, deepEnv) : runMocha(deep, 2, deepEnv, usualRun)
   const passes = await Promise.all([usualRun, deepRun])
 

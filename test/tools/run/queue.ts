@@ -1,14 +1,12 @@
 /** Chooses the test files of a run, and their order. */
+import { sliceOf } from '../../support/basics/depth.ts'
 
 /** The seconds that each slow file took in a whole run. Other files take less than all of them. */
 export type FileSeconds = Readonly<Record<string, number>>
 
-/** The number of parts of the deep tier. A usual run takes one. */
-export const SLICES = 40
-
 /**
- * Maximum usual time of a search that a slice runs at full depth. Depth gives a search up to thirty times the
- * seeds, so one longer search would outlast the whole run.
+ * Maximum usual time of a property test that a slice runs at full depth. Depth gives a search up to a hundred
+ * times the seeds, so one longer search, or one on whole networks, would outlast the run.
  */
 export const MAX_SLICED_SEARCH_S = 15
 
@@ -30,16 +28,17 @@ export function sortLongestFirst(files: readonly string[], seconds: FileSeconds)
   return files.toSorted().sort((a, b) => (seconds[b] ?? 0) - (seconds[a] ?? 0))
 }
 
-/** Returns one slice of the deep tier. The files are dealt like cards, so no slice has two of the longest. */
+/** Returns one slice of the deep tier. No slice has two of the longest files. */
 export function selectSlice(
   { deepOnly, deeper }: Tiers,
   seconds: FileSeconds,
-  slice: number,
+  hex: string,
 ): readonly string[] {
   const isLongSearch = (file: string): boolean =>
-    file.startsWith('test/simulation/') && (seconds[file] ?? 0) > MAX_SLICED_SEARCH_S
+    file.startsWith('test/simulation/') &&
+    (!file.includes('/property/') || (seconds[file] ?? 0) > MAX_SLICED_SEARCH_S)
   const files = deepOnly.union(new Set(deeper.values().filter((file) => !isLongSearch(file))))
-  return sortLongestFirst([...files], seconds).filter((_, index) => index % SLICES === slice)
+  return sliceOf(sortLongestFirst([...files], seconds), hex)
 }
 
 /** Divides the files between the two depths. A file runs at most once. */

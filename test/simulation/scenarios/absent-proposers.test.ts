@@ -1,10 +1,12 @@
 /** [R24] [T5] What a failed validator costs the voters, among whole nodes on virtual time. */
+
 import { strict as assert } from 'node:assert'
 import { proposerOf } from '../../../consensus/quorum.ts'
 import { isBeforeClosing } from '../../../core/ledger/record/status.ts'
 import { SILENT } from '../../../node/system/log/logger.ts'
 import { sleep } from '../../../node/system/time/clock.ts'
 import { STORE_SIZES } from '../../../storage/limits.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {
   aNodeNetwork,
@@ -99,11 +101,12 @@ describe('a network in which validators fail', () => {
       if (other !== index) network.hub[change](nameOf(index), nameOf(other))
   }
 
-  for (const [n, failed] of [
+  const sizes = [
     [4, [2]],
     [7, [3, 4]],
     [10, [4, 5, 6]],
-  ] as const)
+  ] as const
+  for (const [n, failed] of sizes.slice(0, byDepth(2, sizes.length)))
     it(`waits only once for ${failed.length} of ${n}, which propose again soon after their return`, async () => {
       await openElection(n, 4 * n)
       for (const index of failed) setLinks(index, 'cut')
@@ -116,7 +119,7 @@ describe('a network in which validators fail', () => {
       assert.equal(proposers.size, n)
     })
 
-  for (let turn = 0; turn < 7; turn++)
+  for (let turn = 0; turn < 7; turn += byDepth(3, 1))
     it(`stops waiting for two neighbours as soon as they are absent, if they fail after ${turn} more blocks`, async () => {
       await openElection(7, 14)
       await castBallots(turn)
@@ -127,7 +130,7 @@ describe('a network in which validators fail', () => {
       assert.ok(lostMs < SILENCE_MS + PROMPT_MS, `${lostMs} ms were lost`)
     })
 
-  for (const turn of [0, 1, 2, 3])
+  for (const turn of byDepth([0, 2], [0, 1, 2, 3]))
     it(`never waits for a validator that stops cleanly after ${turn} more blocks, and starts again`, async () => {
       await openElection(4, 20)
       await castBallots(turn)
@@ -184,7 +187,7 @@ describe('a network in which validators fail', () => {
   })
 
   for (const failed of [1, 2, 3])
-    for (const beforeMs of [900, 2500])
+    for (const beforeMs of byDepth([failed === 2 ? 2500 : 900], [900, 2500]))
       it(`counts each punctual ballot if validator ${failed} fails ${beforeMs} ms before the closing`, async () => {
         await openElection(4, 24, { openMs: 5000 })
         await network.run(closesAt - 3010 - network.clock.now())

@@ -231,7 +231,9 @@ describe('a damaged block', () => {
     await start(OBSERVER)
 
     await assert.rejects(blocks(OBSERVER, height), REFUSAL)
-    await network.runUntil(() => asked > 1, 60_000, 'a second attempt')
+    await network.run(60_000)
+    await assert.rejects(blocks(OBSERVER, height), REFUSAL)
+    assert.equal(asked, 1, 'the forger is asked once, and then dropped')
     assert.deepEqual(noted[OBSERVER], [height])
     await network.stopAll()
   })

@@ -7,6 +7,7 @@ import { type Member, memberOf } from '../../../client/group/member.ts'
 import type { GroupModel } from '../../../client/group/model.ts'
 import { readDescription } from '../../../client/queries/translations.ts'
 import { compact } from '../../../core/base/lists.ts'
+import { ok } from '../../../core/base/result.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { jsonFileText } from '../../../core/base/text.ts'
 import { filesOf } from '../../../core/election/rules/appearance.ts'
@@ -15,7 +16,7 @@ import { planDraftWithdrawal } from '../../office/acts/requests/changes.ts'
 import { electionName } from '../../office/acts/requests/faults.ts'
 import { checkedReason } from '../../office/acts/requests/requests.ts'
 import { groupForActs } from '../../office/acts/requests/subjects.ts'
-import { usageError } from '../../office/base/error.ts'
+import { orFail, usageError } from '../../office/base/error.ts'
 import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import { joinLines } from '../../office/base/lists.ts'
@@ -24,7 +25,7 @@ import { copyOf, findCopyObstacle, originalOf, pollCopyOf } from '../../office/i
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { fetchModel, fetchWholeModel } from '../../office/network/queries/members.ts'
 import { uuidsOf } from '../../office/network/queries/records.ts'
-import { requireCurrent } from '../../office/network/require-version.ts'
+import { findDraftingFault, requireCurrent, versionIn } from '../../office/network/require-version.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -116,9 +117,11 @@ export async function runCopy(
     const { addsUp: isPoll, selected: reads } = group
     requireCurrent(reads)
     const isElectorate = !isPoll && (await fetchWholeModel(client, id)).addsUp
-    for (const read of reads) {
-      const obstacle = findCopyObstacle(read)
-      if (obstacle) throw obstacle
+    const obstacle = reads.map((read) => findCopyObstacle(read)).find(Boolean)
+    if (obstacle) {
+      // The obstacle can advise a cancellation, which no copy could follow on an older network.
+      orFail(findDraftingFault(versionIn(await client.governance())) ?? ok(undefined))
+      throw obstacle
     }
 
     const member = reads[0]!

@@ -137,9 +137,10 @@ describe('protocol version 6', () => {
   it('takes no new election, copy or meeting from the commands until its upgrade', () =>
     inTown(async ({ chain, run, administer, write, path }) => {
       const uuid = anOpenOne(chain)
+      const refused = failure('wrong-version', UPGRADE, 'governance propose upgrade')
+      await exits(run('election', 'copy', uuid, '--out', path('early.json')), 1, refused)
       agreeOn(chain, uuid, CANCEL)
       const height = chain.state.head.height
-      const refused = failure('wrong-version', UPGRADE, 'governance propose upgrade')
       const draft = write('draft.json', JSON.stringify(FILE))
       const copy = write('copy.json', JSON.stringify({ ...FILE, name: 'Again', corrects: uuid }))
       for (const file of [draft, copy]) await exits(administer('draft', file), 1, refused)

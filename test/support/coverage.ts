@@ -1,10 +1,11 @@
 /**
  * A plugin of mocha that saves V8's block coverage of each test file in a parallel run, if `PSEPHOS_COVERAGE` names a
  * folder. It covers the test's process, the programs that it starts, and its pages in Chromium. A program that is
- * killed or confined saves nothing. `test/tools/coverage/` reads the folder.
+ * killed or confined, or has an environment of its own, saves nothing. A confined program says so, which fails the few
+ * tests that expect silence. `test/tools/coverage/` reads the folder.
  */
 import { randomUUID } from 'node:crypto'
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, writeFileSync } from 'node:fs'
 import { Session } from 'node:inspector/promises'
 import { join, relative } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
@@ -31,6 +32,8 @@ export const mochaHooks: Mocha.RootHookObject = {
     const file = relative('.', this.test?.parent?.suites[0]?.file ?? 'empty')
     process.env.NODE_V8_COVERAGE = join(FOLDER, encodeURIComponent(file))
     mkdirSync(process.env.NODE_V8_COVERAGE, { recursive: true })
+    // Some programs run as another user.
+    chmodSync(process.env.NODE_V8_COVERAGE, 0o777)
   },
 
   async afterAll(): Promise<void> {

@@ -215,6 +215,8 @@ async function erase(node: StoredNode, journal: string): Promise<void> {
   const { chain, clock, database } = node
   const failures: unknown[] = []
   const wal = await openWal(journal)
+  // Consensus does this at each height. The WAL of a killed node can still have its last ballot.
+  await wal.reset(chain.height() + 1)
   const common = { ...node, logger: SILENT, onFailure: (error: unknown) => void failures.push(error) }
   const eraser = new Eraser({ ...common, wal, blocks: new StoredBlocks(common) })
   clock.jump(chain.state().head.time - clock.now())

@@ -27,12 +27,12 @@ describe('the town of an earlier release', () => {
   it("goes on from 0.7, with its strikes, receipts of several papers, encrypted codes and the trustee's records", () =>
     carryOn('0.7'))
 
-  // Both releases stored this part of the story in the same forms.
-  for (const release of byDepth(['0.9'] as const, ['0.8', '0.9'] as const))
-    it(`goes on from ${release}, with a node and a desk that were killed during voting, a consent, and a replaced key`, () =>
+  // These releases stored this part of the story in the same forms.
+  for (const release of byDepth(['0.10'] as const, ['0.8', '0.9', '0.10'] as const))
+    it(`goes on from ${release} after a kill during voting, and drafts after a move to protocol version 7`, () =>
       carryOn(release))
 
-  it('goes on from 0.10, with an invitation, new keys, e-mails and a cursor, and answers with the same fields', async () => {
+  it('goes on from 0.11, with an invitation, new keys, budgets and disposals, and answers with the same fields', async () => {
     const promised: Readonly<Record<string, readonly string[]>> = JSON.parse(
       readFileSync(new URL(`../fixtures/promises/${NEWEST_RELEASE}-answers.json`, import.meta.url), 'utf8'),
     )

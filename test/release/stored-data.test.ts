@@ -1,24 +1,29 @@
 /** This release opens the stored data of earlier ones. `earlier-towns.test.ts` carries on their open elections. */
 
 import { strict as assert } from 'node:assert'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { unzipSync } from 'fflate'
 import { decryptWithTpm } from '../../apps/cli/tpm.ts'
 import { loadArchiveStatus } from '../../apps/office/audit/archive-status.ts'
 import { trustOf } from '../../apps/office/network/connection.ts'
+import { readRegister } from '../../apps/office/register/codes/register.ts'
 import { openMigratedStore } from '../../node/chain/migration.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { loadHomeNote } from '../../node/home/notes.ts'
 import { compareHistory } from '../../node/offline/verified-history.ts'
 import { loadCleanStopRecord } from '../../node/safety/clean-stop.ts'
+import { loadErasedSubjects } from '../../storage/erased-subjects.ts'
 import { systemFiles } from '../../storage/files.ts'
 import { openChainDatabase } from '../../storage/level-database.ts'
+import { loadInstalledState } from '../../storage/missing-history.ts'
+import { IS_DEEP } from '../support/basics/depth.ts'
 import { filesWithText } from '../support/desk/plain-codes.ts'
 import { requireBuild } from '../support/processes/processes.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { withTpm } from '../support/programs/tpm.ts'
 import type { ReleaseName } from '../support/releases/released.ts'
+import { CITY_HOUR } from './town/city.ts'
 import { DAEMONS, type FinishedTown, fetchResult, listElections } from './town/finished.ts'
 import { inFixture } from './town/fixture.ts'
 import { ADMINISTRATOR, HOME, letterOf, MOTION, PASSPHRASE, voting } from './town/plan.ts'
@@ -67,7 +72,7 @@ describe('a town of an older protocol version', () => {
         assert.match((await browser.open(`draft?election=${unpublished}`)).text, /value="unpublished"/)
       }))
 
-  it('counts an open election, but takes no new draft, and its desk changes no file: release 0.5-late', () =>
+  it('counts an open election, but takes no new draft, and its desk only encrypts the list: release 0.5-late', () =>
     inFixture('released-0.5-late', HOUR, async (stage, setHour) => {
       const { plain } = JSON.parse(stage.read('ids.json'))
       for (const line of DAEMONS['0.5-late']) await stage.start(line)
@@ -77,7 +82,7 @@ describe('a town of an older protocol version', () => {
       await assert.rejects(stage.run(`election draft ./next.json ${ADMINISTRATOR}`), /wrong-version/)
 
       const files = (): readonly Buffer[] =>
-        ['journal.json', 'draft.json', 'voters-1.csv'].map((name) =>
+        ['journal.json', 'draft.json'].map((name) =>
           readFileSync(stage.path(`desk/elections/${plain}/${name}`)),
         )
       const before = files()
@@ -85,6 +90,7 @@ describe('a town of an older protocol version', () => {
       await browser.post('unlock', { passphrase: PASSPHRASE })
       assert.match((await browser.open(`paper?election=${plain}`)).text, /can only show it/)
       assert.deepEqual(files(), before)
+      assert.match(stage.read(`desk/elections/${plain}/voters-1.csv`), /^psephos\/encrypted\/1 register\n/)
 
       setHour(12)
       await stage.reach(HOME, 'tallied', plain)
@@ -92,7 +98,9 @@ describe('a town of an older protocol version', () => {
     }))
 })
 
-describe('the files of release 0.9', () => filesOf('0.9'))
+// Release 0.10 stored these files in the same forms.
+if (IS_DEEP) describe('the files of release 0.9', () => filesOf('0.9'))
+
 describe('the files of release 0.10', () => {
   filesOf('0.10')
 
@@ -107,6 +115,72 @@ describe('the files of release 0.10', () => {
       await browser.post('unlock', { passphrase: PASSPHRASE })
       assert.match((await browser.open(`voters?election=${plain}`)).text, /3 voters/)
       assert.match((await browser.open(`paper-file?election=${plain}`)).text, /Cy/)
+    }))
+})
+
+describe('the files of release 0.11', () => {
+  filesOf('0.11')
+
+  const inCity = (use: (stage: ReleaseStage) => Promise<void>): Promise<void> =>
+    inFixture('released-0.11', CITY_HOUR + 4, (stage) => use(stage.within('city')))
+
+  it('have backups that share a segment, also with a new one, and that restore alone', () =>
+    inCity(async (stage) => {
+      const [first, second] = readdirSync(stage.path('backups')).sort()
+      const countLinks = (): readonly number[] =>
+        globSync(stage.path(`backups/${second}/data/chain/*.seg`)).map((path) => statSync(path).nlink)
+      assert.deepEqual(countLinks(), [2])
+      const note = await loadHomeNote(stage.path('town/node-1'), 'backup')
+      assert.deepEqual([note?.good?.erased, note?.older?.map(({ erased }) => erased)], [2, [1, 2]])
+
+      await stage.run(`backup ${HOME} --into ./backups`)
+      assert.deepEqual(countLinks(), [3])
+      rmSync(stage.path(`backups/${first}`), { recursive: true })
+      const { height } = await stage.run<{ height: number }>(`restore ./backups/${second} --home ./restored`)
+      assert.equal(height, note?.good?.height)
+    }))
+
+  it("have whole chains after an erasure and a state sync, and the disposed election's dossier and receipt", () =>
+    inCity(async (stage) => {
+      for (const home of ['town/node-1', 'observer']) {
+        await stage.run(`db check --home ./${home}`)
+        const database = await openChainDatabase(dataPaths(stage.path(home)).database)
+        await using _ = { [Symbol.asyncDispose]: database.close }
+        // These are the disposed election and the removed picture.
+        assert.equal((await loadErasedSubjects(database)).size, 2, home)
+        assert.equal((await loadInstalledState(database)).height > 0, home === 'observer', home)
+      }
+
+      assert.equal((await stage.run<{ ballots: number }>('audit ./gone.zip')).ballots, 1)
+      await stage.run(`verify ./gone.zip ${GENESIS}`)
+      await stage.run(`receipt verify ./gone.receipt ${GENESIS}`)
+    }))
+
+  it("have a voter's former name in the register of a copy", () =>
+    inCity(async (stage) => {
+      const voters = await readRegister(
+        JSON.parse(stage.read('ids.json')).copy,
+        stage.path('copy/register.csv'),
+      )
+      assert.deepEqual(
+        voters.filter(({ history }) => history).map(({ name, history }) => [name, history]),
+        [['Bea', { formerly: [{ name: 'Member B' }] }]],
+      )
+    }))
+
+  it("have a support file, and the node's last views for another one", () =>
+    inCity(async (stage) => {
+      const { parts } = await stage.run<{ parts: string[] }>(`support ${HOME} --out ./today.zip`)
+      for (const part of ['status.json', 'history.json', 'node.log']) assert.ok(parts.includes(part), part)
+      const { views } = await stage.run<{ views: { state: string; report: { height: number } }[] }>(
+        'support ./support.zip ./today.zip',
+      )
+      assert.deepEqual(
+        views.map(({ state }) => state),
+        ['running', 'down'],
+      )
+      const [before, after] = views.map(({ report }) => report.height)
+      assert.ok(before! > 0 && after! >= before!, `${before}, ${after}`)
     }))
 })
 

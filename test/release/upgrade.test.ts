@@ -1,11 +1,7 @@
-/**
- * A network of the newest release is upgraded one node at a time, and then moves to the newest protocol version,
- * while its elections are under way.
- */
+/** A network of the newest release is upgraded one node at a time, while its elections are under way. */
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { NEWEST_VERSION } from '../../core/ledger/protocol-version.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { atHour, type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -30,7 +26,7 @@ interface Releases {
 type Ids = Readonly<Record<'declared' | 'closed' | 'running', string>>
 
 describe(`a rolling upgrade from release ${NEWEST_RELEASE}`, () => {
-  it('keeps its elections, while both releases make blocks and decrypt together, and through a new version', function () {
+  it('keeps its elections, while both releases make blocks and decrypt together', function () {
     requireBuild()
     requireBeleniosTool(this)
     const released = requireReleased(this)
@@ -50,7 +46,6 @@ describe(`a rolling upgrade from release ${NEWEST_RELEASE}`, () => {
 
           await old.stop()
           await young.start(`start ${HOME}`)
-          await upgrade(young, NEWEST_VERSION)
           await finish(both, ids)
           await assertAccepted(young, ids)
         } finally {
@@ -60,19 +55,6 @@ describe(`a rolling upgrade from release ${NEWEST_RELEASE}`, () => {
     )
   })
 })
-
-/** Has both validators decide on a version, and waits for a block of it. */
-async function upgrade(stage: ReleaseStage, version: number): Promise<void> {
-  const status = (): ReturnType<typeof statusOf> => statusOf(stage.path('town/node-1'))
-  // The notice of ten blocks must remain after the approval.
-  const at = (await status()).height + 30
-  const { motion } = await stage.run<{ motion: string }>(
-    `governance propose upgrade --protocol ${version} --at ${at} ${HOME}`,
-  )
-  await stage.run(`governance approve ${motion} ${SECOND}`)
-  await until('the version has begun', async () => (await status()).height > at || undefined)
-  assert.equal((await status()).protocol.version, version)
-}
 
 /** Starts two validators, and returns the second. Every block and every decryption needs both. */
 async function startOld(old: ReleaseStage): Promise<NodeProcess> {

@@ -8,7 +8,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { aMailServer, smtpRejection } from '../../support/office/mail-server.ts'
-import { MAIN, psephosJson, until } from '../../support/processes/processes.ts'
+import { psephosJson, until } from '../../support/processes/processes.ts'
 import { skipToClosingAt, statusOf } from '../../support/processes/town.ts'
 import { addressOf, HOME, MOTION, PORTS, voting } from './plan.ts'
 import type { ReleaseStage } from './stage.ts'
@@ -118,18 +118,16 @@ export async function carryOnClub(stage: ReleaseStage, setHour: SetHour): Promis
   await stage.reach(CLUB, 'open', late)
   await vote(stage, late, 'late', { yes: [0], no: [1, 2] })
 
-  // Only the count of weights waits for a release.
   await skipToClosingAt(
     Date.parse(atHour(12)),
     async () => (await statusOf(stage.path('club/node-1'))).blockTime,
     (time) => setHour((time - Date.parse(atHour(0))) / 3_600_000),
   )
-  await stage.reach(CLUB, 'closed', shares)
-  await signByBoth(stage, `election release ${shares} --accept-disclosure --reason Statutes`)
+  if ((await statusOf(stage.path('club/node-1'))).protocol.version === 6)
+    await acceptLate(stage, shares, wards)
   await stage.reach(CLUB, 'tallied', shares)
   assert.deepEqual(await stage.outcome(CLUB, shares, 'club'), [[SHARES.Ada, SHARES.Cy + SHARES.Flo]])
 
-  if (stage.program === MAIN) await allowSmallWards(stage, wards)
   await stage.reach(CLUB, 'tallied', late, ...wards)
   const outcomes = await Promise.all([late, ...wards].map((uuid) => stage.outcome(CLUB, uuid, 'club')))
   assert.deepEqual(outcomes, [[[1, 2]], [[3, 1]], [[3, 1]]])
@@ -144,8 +142,13 @@ export async function carryOnClub(stage: ReleaseStage, setHour: SetHour): Promis
   await stage.stop()
 }
 
-/** Takes the changelog's step for a poll of 0.10, whose count begins without a release that could accept it. */
-async function allowSmallWards(stage: ReleaseStage, wards: readonly string[]): Promise<void> {
+/**
+ * Accepts the disclosures after the closing, because the rolls of protocol version 6 could not. The count of weights
+ * waits for a release. That of a poll of 0.10 begins without one, so it needs the changelog's step.
+ */
+async function acceptLate(stage: ReleaseStage, shares: string, wards: readonly string[]): Promise<void> {
+  await stage.reach(CLUB, 'closed', shares)
+  await signByBoth(stage, `election release ${shares} --accept-disclosure --reason Statutes`)
   for (const ward of wards) {
     await until('the trustee asks for permission', async () => {
       const status = await statusOf(stage.path('club/node-1'))
@@ -198,8 +201,10 @@ function signRoll(stage: ReleaseStage, uuid: string, folder: string, list: strin
   return stage.run(`roll sign ${rollOf(uuid, folder)} ${list} ${signedBy(2)}`, 'club')
 }
 
+/** The rolls of `shares` and of the wards can show a vote. */
 const rollOf = (uuid: string, folder: string): string =>
-  `${uuid} ./club/${folder}/roll.json --register ./club/${folder}/register.csv`
+  `${uuid} ./club/${folder}/roll.json --register ./club/${folder}/register.csv` +
+  (['box', 'late'].includes(folder) ? '' : ' --accept-disclosure')
 
 const signedBy = (registrar: 1 | 2): string => `--key ./club/registrar-${registrar}.key --yes ${CLUB}`
 

@@ -14,6 +14,19 @@ const PEOPLE = ['Ida <&> "I"', 'يوسف', 'Kim']
 const SEAT = { question: 'Who?', answers: PEOPLE, ...ONE, seats: 1 }
 const RANKING = { question: 'Where?', answers: ['North', 'East', 'West'] }
 const BUDGET = { question: 'What?', answers: ['Park', 'Pool', 'Path'], min: 1, max: 3, currency: 'EUR' }
+/** The budget from which those of protocol version 7 begin. */
+export const PROJECTS = {
+  question: 'Which projects?',
+  answers: ['Park', 'Pool', 'Path', 'Kim Hall'] as readonly string[],
+  min: 1,
+  max: 3,
+  budget: 100,
+  currency: 'EUR',
+  costs: [40, 70, 10, 30] as readonly number[],
+  tooCostly: 'skip',
+  ties: 'cheaper-first',
+}
+const GREEN = { name: 'Green', projects: ['Park', 'Path'], budget: 45, choices: { max: 2 }, spending: 50 }
 const LISTS = [
   { name: 'Engineers', candidates: ['Ida', 'Jo', 'Lee'] },
   { name: 'Masons', candidates: ['Kim'] },
@@ -115,7 +128,50 @@ const SHAPES: Readonly<Record<string, Shape>> = {
     draft: { questions: [{ ...SEAT, answers: ['Kim', 'דנה\u200f כהן'] }] },
     ballots: ['[[0,1]]'],
   },
-  // Its online ballots stay sealed, and so are uncertain.
+  // These four budgets need layout 5.
+  limits: {
+    draft: {
+      questions: [
+        {
+          ...PROJECTS,
+          spending: { min: 20, max: 100 },
+          categories: [GREEN],
+          poolLeftover: true,
+          exclusive: [['Pool', 'Kim Hall']],
+        },
+        { ...PROJECTS, question: 'And then?', tooCostly: 'stop', partFunding: '80%' },
+        { ...PROJECTS, question: 'And last?', minimumPercent: '1.5%', minimumAfterSkip: '20%' },
+      ],
+    },
+    ballots: [
+      '[[1,0,1,0],[1,1,0,0],[1,1,0,0]]',
+      '[[1,0,0,1],[1,1,0,0],[1,1,0,0]]',
+      '[[1,0,1,1],[1,0,1,0],[1,0,1,0]]',
+    ],
+  },
+  points: {
+    draft: { questions: [{ ...PROJECTS, ballot: 'points', max: 5, maxPerProject: 3 }] },
+    ballots: ['[[3,2,0,0]]', '[[0,3,0,2]]', '[[1,0,3,0]]'],
+  },
+  places: {
+    draft: { questions: [{ ...PROJECTS, ballot: 'ranks', publicBallots: true, placeValues: [3, 2, 1] }] },
+    ballots: ['[[1,2,3,0]]', '[[1,0,0,2]]', '[[0,2,0,1]]'],
+  },
+  equal: {
+    draft: {
+      questions: [
+        { ...PROJECTS, publicBallots: true, equalShares: { completion: 'none' } },
+        {
+          ...PROJECTS,
+          question: 'And then?',
+          publicBallots: true,
+          equalShares: { completion: 'add1', comparison: true },
+        },
+      ],
+    },
+    ballots: ['[1,0,0,0]', '[1,0,1,0]', '[0,0,0,1]', '[0,1,0,1]'].map((ticks) => `[${ticks},${ticks}]`),
+  },
+  // Its online ballots stayed sealed in protocol version 6. Now its roll accepts their disclosure.
   sealed: {
     draft: { paper: true, reconcile: true, leastBallots: 3 },
     ballots: ['[[0,1]]'],
@@ -163,7 +219,9 @@ async function makeRoll(
   const from = `--voters ./${list} --election ${id} --draft ./${name}-shown.json`
   await stage.run(`credentials generate ${from} --out ./${name} --yes`, name)
   const register = roll === 'roll.json' ? `--register ./${name}/register.csv` : ''
-  await stage.run(`roll publish ${id} ./${name}/${roll} --voters ./${list} ${register} ${SIGNED}`, name)
+  // Only this election has a small roll, and does not count every ballot.
+  const options = name === 'sealed' ? `${register} --accept-disclosure` : register
+  await stage.run(`roll publish ${id} ./${name}/${roll} --voters ./${list} ${options} ${SIGNED}`, name)
 }
 
 /** Goes from hour 0 to hour 4, and writes each declaration in each language into `declarations/`. */

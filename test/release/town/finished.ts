@@ -31,8 +31,12 @@ export async function listElections(stage: ReleaseStage): Promise<readonly Liste
 }
 
 /** Returns an election's figures and verdicts as a value of JSON, without any wording. */
-export async function fetchResult(stage: ReleaseStage, uuid: string): Promise<unknown> {
-  const { result, counts = [], decision } = await stage.run<PrintedResult>(`election result ${uuid} ${HOME}`)
+export async function fetchResult(stage: ReleaseStage, uuid: string, variant?: string): Promise<unknown> {
+  const {
+    result,
+    counts = [],
+    decision,
+  } = await stage.run<PrintedResult>(`election result ${uuid} ${HOME}`, variant)
   const verdicts = decision?.questions.map(({ status, winners }) => ({ status, winners }))
   return JSON.parse(JSON.stringify({ result, winners: counts.map(({ winners }) => winners), verdicts }))
 }

@@ -36,7 +36,7 @@ export async function foundTown(stage: ReleaseStage, setHour: SetHour): Promise<
   const plain = atTheDesk.plain
   const key = await loadKey(stage.path('town/registrar-1.key'), 'registrar', async () => passphrase)
   const roll = plainCodes(stage.path('desk'), plain, '', key)
-  const compared = `${roll}/roll.json --register ${roll}/register.csv --voters ./voters.csv`
+  const compared = `${roll}/roll.json --register ${roll}/register.csv --voters ./voters.csv --accept-disclosure`
   await stage.run(`roll sign ${plain} ${compared} --key ./town/registrar-2.key --yes ${HOME}`)
   const { id: scaled } = await publish(stage, 'scaled', { weightScale: 100, closesAt: atHour(6) })
   stage.write('ids.json', {

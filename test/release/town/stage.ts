@@ -3,7 +3,7 @@
  * answer.
  */
 import { strict as assert } from 'node:assert'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ElectionStatus } from '../../../core/ledger/record/status.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
@@ -35,12 +35,20 @@ export class ReleaseStage {
   readonly directory: string
   readonly program: string
   readonly #observe: StageObserver
-  readonly #running: NodeProcess[] = []
+  #running: NodeProcess[] = []
 
   constructor(directory: string, program: string, observe: StageObserver = () => {}) {
     this.directory = directory
     this.program = program
     this.#observe = observe
+  }
+
+  /** Returns the stage of a folder, which can have a town of its own. The two stages stop together. */
+  within(folder: string): ReleaseStage {
+    mkdirSync(this.path(folder), { recursive: true })
+    const inner = new ReleaseStage(this.path(folder), this.program, this.#observe)
+    inner.#running = this.#running
+    return inner
   }
 
   path(name: string): string {

@@ -7,6 +7,7 @@ import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { until } from '../../support/processes/processes.ts'
+import { statusOf } from '../../support/processes/town.ts'
 import { addressOf, HOME, letterOf, PASSPHRASE } from './plan.ts'
 import type { ReleaseStage } from './stage.ts'
 
@@ -23,6 +24,11 @@ export async function untilReady(stage: ReleaseStage): Promise<void> {
   const readiness = (): Promise<string | undefined> =>
     stage.get('node /readyz', `${addressOf('http')}readyz`).catch(() => undefined)
   await until('the node is ready', readiness)
+}
+
+/** Returns a height for a motion of the town. The notice of ten blocks must remain when the motion arrives. */
+export async function fetchNextHeight(stage: ReleaseStage): Promise<number> {
+  return (await statusOf(stage.path('town/node-1'))).height + 30
 }
 
 /** Saves one of the codes in a file, from 0, and returns the name of the new file. */

@@ -1,7 +1,7 @@
 /** Finds the web server of a daemon, on Linux. */
 import { readFileSync } from 'node:fs'
 
-/** Returns the id of the daemon's child that runs the web server. A release before 0.11 has none. */
+/** Returns the id of the daemon's child that runs the web server. Undefined if there is none. */
 export function findWebProcess(pid: number): number | undefined {
   const read = (path: string): string => {
     try {

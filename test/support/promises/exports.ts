@@ -3,27 +3,14 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { LibraryEntry } from '../../../scripts/build/settings.ts'
 
-const OF_CLIENT = [
-  'BallotRange',
-  'BudgetBallot',
-  'DecidedProject',
-  'DisposalDecision',
-  'DisposalSigner',
-  'ElectionDisposal',
-  'EqualSharesRule',
-  'MeasureSummary',
-  'PlacedHold',
-  'ProjectCategory',
-]
-
 /** Values and types that are new since the last release. */
 export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
-  office: ['PossibleAct', 'RefusedAct', 'RollOptions', 'Situation'],
-  client: OF_CLIENT,
-  'client (browser)': OF_CLIENT,
+  office: [],
+  client: [],
+  'client (browser)': [],
 }
 
 /** Returns the sorted names of the values and types that a source file exports. */

@@ -13,20 +13,21 @@ import { makeOnce } from './make-once.ts'
 import { NPM_FLAGS } from './package.ts'
 
 /** The releases whose stored data is in `test/fixtures`. */
-export const RELEASE_NAMES = ['0.4', '0.5', '0.5-late', '0.6', '0.7', '0.8', '0.9', '0.10'] as const
+export const RELEASE_NAMES = ['0.4', '0.5', '0.5-late', '0.6', '0.7', '0.8', '0.9', '0.10', '0.11'] as const
 export type ReleaseName = (typeof RELEASE_NAMES)[number]
 
 /** The only release that runs beside this one. */
-export const NEWEST_RELEASE = '0.10'
-export const RELEASE_COMMIT = 'e413db10f3d3d4d537e34d90a3f3d7226443ff2d'
+export const NEWEST_RELEASE = '0.11'
+export const RELEASE_COMMIT = 'e8a91225b722d0e90856643797279b4a6ddb6217'
 /** The newest protocol version that the release knows. Its rules are fixed. */
-export const RELEASED_VERSION: number = 6
+export const RELEASED_VERSION: number = 7
 
 /** Builds the command. The tests under systemd also need the pages and the licences, for a Debian package. */
 const BUILD = `
   await (await import('./scripts/build/locales.ts')).buildLocales()
   const files = await Promise.all([
     (await import('./scripts/build/program.ts')).buildProgram(),
+    (await import('./scripts/build/node-programs.ts')).buildNodePrograms(),
     (await import('./scripts/build/pages.ts')).buildPages(),
   ])
   await (await import('./scripts/build/licences.ts')).writeLicences(files.flat())`

@@ -22,10 +22,8 @@ import { systemRandom } from '../../../node/system/random.ts'
 import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
 import { aDraft } from '../../support/ledger/ledger-builders.ts'
 import { findWebProcess } from '../../support/processes/web-process.ts'
-import { RELEASED_DIRECTORY } from '../../support/releases/released.ts'
 import { openDoubleSignGuards } from '../../support/storage/guards.ts'
 import { type MadeNetwork, YES_OR_NO } from './made-network.ts'
-import { convertForCheckout, convertForRelease } from './released-layout.ts'
 import { progress } from './report.ts'
 
 /** The command `psephos`, as built. */
@@ -59,14 +57,11 @@ export async function withProcesses<T>(
   use: (pids: readonly number[]) => Promise<T>,
   program: readonly string[] = PSEPHOS,
 ): Promise<T> {
-  const releaseHomes = program.some((part) => part.startsWith(RELEASED_DIRECTORY)) ? nodes : []
-  for (const { home } of releaseHomes) await convertForRelease(home)
   const daemons = await startDaemons({ nodes }, program, (name, how) => progress(`${name} ended: ${how}`))
   try {
     return await use(daemons.pids)
   } finally {
     await daemons.stop()
-    for (const { home } of releaseHomes) await convertForCheckout(home)
   }
 }
 

@@ -8,7 +8,6 @@ import { dataPaths } from '../../../node/home/home.ts'
 import { openLevelDatabase } from '../../../storage/level-database.ts'
 import { prepareHome } from './daemons.ts'
 import type { MadeNetwork } from './made-network.ts'
-import { convertForCheckout } from './released-layout.ts'
 
 /** A network is made anew after this time, well before its open election closes. */
 const KEPT_MS = 20 * 86_400_000
@@ -25,8 +24,6 @@ export async function withKeptNetwork<N extends MadeNetwork, T>(
     () => undefined,
   )
   const made = known && Date.now() - known.madeAt < KEPT_MS ? known : await makeAndKeep(kept, make)
-
-  await convertForCheckout(made.nodes[0]!.home)
 
   const directory = await mkdtemp(join(kept, 'run-'))
   try {

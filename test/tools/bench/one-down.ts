@@ -29,7 +29,6 @@ import { alternate, type Build, createComparer, programOf, RELEASE } from './bui
 import { type BenchDaemons, cast, DESK, prepareHome, withDaemons } from './daemons.ts'
 import { buildPreload, delaySyncs, startProxy } from './faults.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
-import { convertForRelease } from './released-layout.ts'
 import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
 import { metricsOf, total } from './validators.ts'
 
@@ -258,7 +257,6 @@ async function withStage<T>(
 ): Promise<T> {
   const { nodes, directory } = network
   for (const node of nodes) await prepareHome(network, node)
-  if (build === 'released') for (const { home } of nodes) await convertForRelease(home)
   const switchFile = join(directory, 'slow')
   const slow = hasSlowDisk ? buildPreload(directory, delaySyncs(switchFile, SLOW_DISK.syncMs)) : []
 

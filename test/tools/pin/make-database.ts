@@ -1,7 +1,7 @@
 /**
- * Writes a chain database as the present code lays it out: one election from its draft to its result. Before
- * the schema version rises, `node test/tools/pin/make-database.ts` keeps the last one of the old layout
- * here, for the tests of migrations.
+ * Writes a chain database as the present code lays it out: one election from its draft to its result. When you
+ * pin a release with a new schema, run `node test/tools/pin/make-database.ts` in that release's checkout, and copy
+ * the file here. The tests of migrations open it.
  */
 
 import { execFileSync } from 'node:child_process'

@@ -21,6 +21,13 @@ import type { ReleaseName } from '../../support/releases/released.ts'
 
 const LANGUAGES = ['ar', 'de', 'en', 'es', 'fr', 'ja', 'ru'] as const
 const SHAPES = 'simple poll papers meeting lot paper rankings budgets lists weights'.split(' ')
+/** The projects that each question of a budget has funded, by the ballots in `test/release/town/declared.ts`. */
+const FUNDED: Readonly<Record<string, readonly string[]>> = {
+  limits: ['Park, Kim Hall and Path', 'Park and Pool', 'Park'],
+  points: ['Pool and Path'],
+  places: ['Park, Kim Hall and Path'],
+  equal: ['Kim Hall and Park', 'Kim Hall, Park and Path'],
+}
 
 describe('the declarations of release 0.6', () => declarationsOf('0.6', 1, SHAPES))
 describe('the declarations of release 0.7', () => declarationsOf('0.7', 2, [...SHAPES, 'sealed']))
@@ -29,6 +36,8 @@ describe('the declarations of release 0.8', () => declarationsOf('0.8', 2, ['quo
 describe('the declarations of release 0.9', () => declarationsOf('0.9', 2, ['quorum']))
 // Only `marks` has layout 4.
 describe('the declarations of release 0.10', () => declarationsOf('0.10', 3, ['marks']))
+// Only these budgets have layout 5.
+describe('the declarations of release 0.11', () => declarationsOf('0.11', 3, Object.keys(FUNDED)))
 
 function declarationsOf(release: ReleaseName, layout: number, shapes: readonly string[]): void {
   const files = new Map<string, string>()
@@ -47,6 +56,13 @@ function declarationsOf(release: ReleaseName, layout: number, shapes: readonly s
         const { difference } = await verifyDeclaration(files.get(`${shape}-${language}.html`)!, trust)
         assert.equal(difference, undefined, language)
       }
+    })
+
+  for (const shape of shapes.filter((name) => name in FUNDED))
+    it(`have layout 5, and name the funded projects: ${shape}`, () => {
+      const file = files.get(`${shape}-en.html`)!
+      assert.match(file, /"psephos":"declaration","version":5,/)
+      assert.deepEqual(file.replace(/<[^>]*>/g, '').match(/(?<=Funded: )[^.]*/g), FUNDED[shape])
     })
 
   it('fail with another name, figure, time or colour', async () => {

@@ -17,40 +17,42 @@ import { releasedFiles } from '../../support/releases/old-database.ts'
 const replaced = (bytes: Uint8Array, from: string | RegExp, to: string): Buffer =>
   Buffer.from(Buffer.from(bytes).toString('latin1').replace(from, to), 'latin1')
 
-describe('the dossier of release 0.9', () => {
-  it('verifies, but not with another winner, figure or file', () =>
-    inTemporaryDirectory(async (directory) => {
-      const folder = releasedFiles(directory, '0.9')
-      const trust = [
-        '--genesis',
-        join(folder, 'town/genesis.json'),
-        '--checkpoint',
-        join(folder, 'checkpoint.json'),
-      ]
-      const verify = (zip: Uint8Array) => {
-        writeFileSync(join(directory, 'copy.zip'), zip)
-        return runCommand(['verify', join(directory, 'copy.zip'), ...trust, '--threads', '1'])
-      }
-      const zip = readFileSync(join(folder, 'archive.zip'))
-      const { stdout, stderr } = await verify(zip)
-      assert.match(stdout, /earlier release wrote report.html, result.xlsx/, stderr)
+describe('the dossier of an earlier release', () => {
+  // The reports of 0.11 are the first with a proof.
+  for (const release of ['0.9', '0.11'] as const)
+    it(`verifies, but not with another winner, figure or file: ${release}`, () =>
+      inTemporaryDirectory(async (directory) => {
+        const folder = releasedFiles(directory, release)
+        const trust = [
+          '--genesis',
+          join(folder, 'town/genesis.json'),
+          '--checkpoint',
+          join(folder, 'checkpoint.json'),
+        ]
+        const verify = (zip: Uint8Array) => {
+          writeFileSync(join(directory, 'copy.zip'), zip)
+          return runCommand(['verify', join(directory, 'copy.zip'), ...trust, '--threads', '1'])
+        }
+        const zip = readFileSync(join(folder, 'archive.zip'))
+        const { stdout, stderr } = await verify(zip)
+        assert.match(stdout, /earlier release wrote report.html, result.xlsx/, stderr)
 
-      const files = unzipSync(zip)
-      const book = unzipSync(files['result.xlsx']!)
-      const sheet = 'xl/worksheets/sheet2.xml'
-      for (const [name, content] of [
-        ['report.html', replaced(files['report.html']!, /Kim/g, 'Tim')],
-        ['result.xlsx', zipSync({ ...book, [sheet]: replaced(book[sheet]!, /(r="E2"><v>)0/, '$17') })],
-        ['result.xlsx', zipSync({ ...book, 'xl/vbaProject.bin': zip })],
-        ['README.txt', replaced(files['README.txt']!, /$/, 'Tim has won')],
-        ['election.status', Buffer.from('{}')],
-      ] as const)
-        assert.match(
-          (await verify(zipSync({ ...files, [name]: content }))).stderr,
-          /(report|dossier)-differs/,
-          name,
-        )
-    }))
+        const files = unzipSync(zip)
+        const book = unzipSync(files['result.xlsx']!)
+        const sheet = 'xl/worksheets/sheet2.xml'
+        for (const [name, content] of [
+          ['report.html', replaced(files['report.html']!, /Kim/g, 'Tim')],
+          ['result.xlsx', zipSync({ ...book, [sheet]: replaced(book[sheet]!, /(r="E2"><v>)0/, '$17') })],
+          ['result.xlsx', zipSync({ ...book, 'xl/vbaProject.bin': zip })],
+          ['README.txt', replaced(files['README.txt']!, /$/, 'Tim has won')],
+          ['election.status', Buffer.from('{}')],
+        ] as const)
+          assert.match(
+            (await verify(zipSync({ ...files, [name]: content }))).stderr,
+            /(report|dossier)-differs/,
+            name,
+          )
+      }))
 })
 
 describe('the next release', () => {

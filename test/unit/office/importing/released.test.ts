@@ -89,7 +89,7 @@ function withoutOversized(readings: readonly RecordedReading[]): readonly Record
   return readings.filter(({ outcome }) => !isDeepStrictEqual(outcome, { refused: 'file-too-large' }))
 }
 
-for (const release of ['0.6', '0.7', '0.8', '0.10'])
+for (const release of ['0.6', '0.7', '0.8', '0.10', '0.11'])
   describe(`the lists and sheets in the tests of release ${release}`, () => {
     it('are read or refused as in that release', () => {
       const readings = loadReadings(release)

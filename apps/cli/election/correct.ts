@@ -118,11 +118,10 @@ export async function runCopy(
     requireCurrent(reads)
     const isElectorate = !isPoll && (await fetchWholeModel(client, id)).addsUp
     const obstacle = reads.map((read) => findCopyObstacle(read)).find(Boolean)
-    if (obstacle) {
-      // The obstacle can advise a cancellation, which no copy could follow on an older network.
+    // On an older network, no copy could follow the ending that these remedies advise.
+    if (obstacle?.remedy === 'cancel-first' || obstacle?.remedy === 'withdraw-first')
       orFail(findDraftingFault(versionIn(await client.governance())) ?? ok(undefined))
-      throw obstacle
-    }
+    if (obstacle) throw obstacle
 
     const member = reads[0]!
     const offices = await client.genesis()

@@ -1,5 +1,5 @@
 /** Runs test files from one queue, the longest first. `npm test -- --help` lists the options. */
-import { execFileSync, spawn } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
@@ -37,6 +37,7 @@ const options = command.opts<{
 }>()
 
 const ALL = filesBelow('test').filter((path) => path.endsWith('.test.ts'))
+const SUITES = [...new Set(ALL.map((file) => file.split('/')[1]))].join(', ')
 const deepOnly = new Set(Object.keys(DEEP_ONLY))
 const seconds = loadSeconds()
 
@@ -47,9 +48,11 @@ function print(line: string): void {
 /** Returns the paths that the arguments name. */
 function listPlaces(): readonly string[] {
   const places = command.args.length > 0 ? command.args : ['unit']
-  return places.map((place) =>
-    place === 'all' ? 'test' : `test/${place.replace(/^(?:\.\/)?test\/|\/$/g, '')}`,
-  )
+  return places.map((place) => {
+    const path = place === 'all' ? 'test' : `test/${place.replace(/^(?:\.\/)?test\/|\/$/g, '')}`
+    const isFolder = ALL.some((file) => file.startsWith(`${path}/`))
+    return isFolder || path.endsWith('.test.ts') ? path : `${path}.test.ts`
+  })
 }
 
 function listChanged(since: string): readonly string[] {
@@ -63,7 +66,9 @@ function selectFiles(places: readonly string[], changed: readonly string[] | und
   const files = new Set(
     places.flatMap((path) => {
       const found = ALL.filter((file) => file === path || file.startsWith(`${path}/`))
-      return found.length > 0 ? found : command.error(`error: ${path} has no tests`)
+      return found.length > 0
+        ? found
+        : command.error(`error: ${path} does not exist; the suites are ${SUITES}`)
     }),
   )
   if (changed === undefined) return [...files]
@@ -99,12 +104,15 @@ async function runMocha(
   return code === 0
 }
 
-/** Runs both queues at once, prints the summary, and says whether all tests passed. */
+/** Builds psephos, runs both queues at once, prints the summary, and says whether all tests passed. */
 async function runQueues({ usual, deep }: Queues): Promise<boolean> {
   const seed = process.env.PSEPHOS_SEED ?? `${options.deep ? randomInt(2, 1_000_000) : 1}`
   const seedNote = `This run has the seed ${seed}. Repeat a file with: PSEPHOS_SEED=${seed} npm test -- --deep FILE`
   print(options.deep ? seedNote : `${usual.length + deep.length} test files`)
   if (!options.deep) for (const file of deep) print(`at full depth: ${file}`)
+
+  const build = spawnSync(process.execPath, ['scripts/build.ts'], { cwd: ROOT, stdio: 'inherit' })
+  if (build.status !== 0) return false
 
   const earlier = readTimes().length
   const jobs = availableParallelism() + ([...usual, ...deep].every((file) => COMPUTING.test(file)) ? 1 : 2)

@@ -38,7 +38,7 @@ export function formatDearest(times: readonly FileTimes[]): string {
   const suites = Map.groupBy(times, ({ file }) => file.split('/')[1]!)
   const dearest = times.toSorted((a, b) => b.processorS - a.processorS).slice(0, DEAREST_FILES)
   return [
-    ` processor     clock  the ${dearest.length} dearest files, and the suites`,
+    ` processor     clock  the dearest files, and the suites`,
     ...dearest.map((row) => format(row.file, [row])),
     ...suites.entries().map(([suite, rows]) => format(suite, rows)),
   ].join('\n')

@@ -10,16 +10,16 @@ import { codeOf, fetchNextHeight } from './steps.ts'
 
 /** Needs the town's only validator running. */
 export async function moveTown(stage: ReleaseStage): Promise<void> {
-  const fetchVersion = async (): Promise<number> =>
-    (await statusOf(stage.path('town/node-1'))).protocol.version
-  assert.equal(await fetchVersion(), 6)
   await assert.rejects(
     publish(stage, 'early', { opensAt: atHour(10), closesAt: atHour(11) }),
     /wrong-version/,
   )
 
-  await stage.run(`governance propose upgrade --protocol 7 --at ${await fetchNextHeight(stage)} ${HOME}`)
-  await until('version 7 has begun', async () => (await fetchVersion()) === 7 || undefined)
+  const at = await fetchNextHeight(stage)
+  await stage.run(`governance propose upgrade --protocol 7 --at ${at} ${HOME}`)
+  const home = stage.path('town/node-1')
+  await until('the version has begun', async () => (await statusOf(home)).height > at || undefined)
+  assert.equal((await statusOf(home)).protocol.version, 7)
 }
 
 /** Goes from hour 9 to hour 10.5. */

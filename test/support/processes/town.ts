@@ -10,6 +10,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Client } from '../../../client/connection/client.ts'
 import type { TrustRoot } from '../../../client/types.ts'
 import { unwrap } from '../../../core/base/result.ts'
+import { hasErrorCode } from '../../../core/base/unknown.ts'
 import { createUuid } from '../../../core/election/setup/election.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/genesis.ts'
 import { closingOf } from '../../../core/ledger/record/course.ts'
@@ -220,10 +221,15 @@ export async function aStartedTown(
 export async function statusOf(home: string): Promise<Diagnostics> {
   const { settings } = await readHome(home)
   if (settings.httpListen === undefined) return psephosJson<Diagnostics>(['status', '--home', home])
-  // The node may close an idle connection just when the next request reuses it.
-  const answer = await fetch(`http://${settings.httpListen}/status`, {
-    headers: { connection: 'close' },
-  }).catch(({ cause }: Error) => assert.fail(`${home} gives no status: ${cause}`))
+  // A node closes a connection that is idle, also if that is because this process was busy.
+  const answer = await until(`the status of ${home}`, () =>
+    fetch(`http://${settings.httpListen}/status`, { headers: { connection: 'close' } }).catch(
+      ({ cause }: Error) =>
+        hasErrorCode(cause, 'UND_ERR_SOCKET', 'ECONNRESET')
+          ? undefined
+          : assert.fail(`${home} gives no status: ${cause}`),
+    ),
+  )
   assert.equal(answer.status, 200)
   return (await answer.json()) as Diagnostics
 }

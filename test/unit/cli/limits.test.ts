@@ -1,7 +1,7 @@
 /** The values that the command line repeats, so that its help loads nothing else. */
 import { strict as assert } from 'node:assert'
 import { PROTOCOL_VERSION_MAX, PROTOCOL_VERSION_MIN } from '../../../apps/cli/limits.ts'
-import { isTooOld } from '../../../apps/office/network/require-version.ts'
+import { canDraftIn } from '../../../apps/office/network/require-version.ts'
 import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
 
 describe('the commands that found a network', () => {
@@ -9,7 +9,7 @@ describe('the commands that found a network', () => {
     assert.equal(PROTOCOL_VERSION_MAX, NEWEST_VERSION)
   })
 
-  it('offer each version in which officers can work', () => {
-    assert.deepEqual([PROTOCOL_VERSION_MIN - 1, PROTOCOL_VERSION_MIN].map(isTooOld), [true, false])
+  it('offer each version in which officers can draft', () => {
+    assert.deepEqual([PROTOCOL_VERSION_MIN - 1, PROTOCOL_VERSION_MIN].map(canDraftIn), [false, true])
   })
 })

@@ -40,8 +40,8 @@ function elsewhere(chain: TestChain): string {
   return tracker(ballotId(ballot))
 }
 
-const aDevice = (chain: TestChain, lies: PeerLies = {}, clock = aSleepClock()): Promise<Voter> =>
-  aVoterOn(chain, [lies, lies], clock)
+const aDevice = (chain: TestChain, lies: PeerLies = {}): Promise<Voter> =>
+  aVoterOn(chain, [lies, lies], aSleepClock())
 
 const counting = async (voter: Voter): Promise<string | undefined> => (await voter.ballotOf(ORDER)).tracker
 
@@ -58,15 +58,19 @@ describe("a voter's new ballot", () => {
 
   for (const lateMs of [0, 1])
     it(`T27 ${lateMs ? 'does not replace' : 'replaces'} a ballot that its look-up found after ${PROMPT_LOOK_UP_MS + lateMs} ms`, async () => {
-      const [chain, clock] = [aCopy(OPEN), aSleepClock()]
+      const chain = aCopy(OPEN)
       const other = elsewhere(chain)
+      let elapsedMs = 0
       const late: PeerLies = {
         ballot: (answer) => {
-          if (clock.now() === 0) void clock.sleep(PROMPT_LOOK_UP_MS + lateMs)
+          elapsedMs = PROMPT_LOOK_UP_MS + lateMs
           return answer
         },
       }
-      const casting = (await aDevice(chain, late, clock)).cast(ORDER)
+      // Only the look-up takes time, on both of the device's clocks.
+      const { time } = chain.state.head
+      const clocks = { ...aSleepClock(), now: () => elapsedMs, wallClock: () => time }
+      const casting = (await aVoterOn(chain, [late, late], clocks)).cast(ORDER)
       await (lateMs ? assert.rejects(casting, { code: 'other-ballot', tracker: other }) : casting)
     })
 

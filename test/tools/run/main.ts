@@ -26,6 +26,7 @@ const command = new Command('npm test --')
     ),
   )
   .option('--list', 'print the files, and run nothing')
+  .option('--dearest', 'print the dearest files of the earlier runs in this checkout, and run nothing')
   .option('--save-times', 'keep the times of this run for the order of later runs')
   .parse()
 const options = command.opts<{
@@ -33,6 +34,7 @@ const options = command.opts<{
   deep?: true
   slice?: string
   list?: true
+  dearest?: true
   saveTimes?: true
 }>()
 
@@ -115,7 +117,7 @@ async function runQueues({ usual, deep }: Queues): Promise<boolean> {
   if (build.status !== 0) return false
 
   const earlier = readTimes().length
-  const jobs = availableParallelism() + ([...usual, ...deep].every((file) => COMPUTING.test(file)) ? 1 : 2)
+  const jobs = availableParallelism() + ([...usual, ...deep].every((file) => COMPUTING.test(file)) ? 1 : 3)
   const deepEnv = { PSEPHOS_DEEP: '1', PSEPHOS_SEED: seed }
   const usualRun = runMocha(usual, jobs, { PSEPHOS_SLICE: options.slice })
   const deepRun = usual.length === 0 ? runMocha(deep, jobs, deepEnv) : runMocha(deep, 2, deepEnv, usualRun)
@@ -139,5 +141,7 @@ const queues = planQueues(selectFiles(places, changed), new Set(selectAtFullDept
 if (queues.usual.length + queues.deep.length === 0 && changed === undefined)
   command.error('error: these tests are all in the deep tier; add --deep')
 
-if (options.list) print([...queues.usual, ...queues.deep.map((file) => `${file} (at full depth)`)].join('\n'))
+if (options.dearest) print(formatDearest([...new Map(readTimes().map((row) => [row.file, row])).values()]))
+else if (options.list)
+  print([...queues.usual, ...queues.deep.map((file) => `${file} (at full depth)`)].join('\n'))
 else process.exitCode = (await runQueues(queues)) ? 0 : 1

@@ -6,7 +6,7 @@ import type { FileSeconds } from './queue.ts'
 
 const SAVED = join(import.meta.dirname, 'times.json')
 /** The order of quicker files makes no difference. */
-const MIN_SAVED_S = 5
+const MIN_SAVED_S = 10
 const DEAREST_FILES = 30
 
 export function loadSeconds(): FileSeconds {
